@@ -169,6 +169,27 @@ mapped as (
 
 ),
 
+{% if owned or risky %}
+fenced as (
+
+    -- The same rows, out of a list of one. Else Spark takes each condition on these columns down to the records, and writes all of the
+    -- decoding out at each mention: minutes of planning. Conditions on where a record lies still get there.
+    select
+        intake_cursor,
+        intake,
+        place,
+        _raw,
+        _is_file,
+        {% if has_parts -%}
+        file_path,
+        {% endif -%}
+        decoded.*
+    from mapped
+        lateral view inline(array(struct(is_decoded, {{ canonical_columns() | join(', ') }}, null_time, raised))) decoded
+
+),
+
+{% endif %}
 typed as (
 
     select
@@ -204,7 +225,7 @@ typed as (
         cast(parts as string) as parts_text,
         {% endif -%}
         cast(body as string) as body
-    from mapped
+    from {{ 'fenced' if owned or risky else 'mapped' }}
 
 ),
 
