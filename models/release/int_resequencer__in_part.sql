@@ -18,12 +18,6 @@ order_groups as (
 
 ),
 
-batch as (
-
-    select clock_us from {{ ref('int_resequencer__batch') }}
-
-),
-
 timed as (
 
     -- With when its epoch ends in part, unless it has ended before (ends_at: or left as a whole).
@@ -84,11 +78,15 @@ passing as (
 
 received as (
 
+    -- reached_us: what left in part has shown the gaps below it, even where a last number that came later lies below it.
     select
-        *,
+        * except (reached_us),
+        least(reached_us, min(case when leaves_in_part and kind = 'message' then came_at.us end) over here_and_above) as reached_us,
         greatest(max(case when is_first and position <= passed then position end) over whole_epoch, threshold) as received_up_to
     from passing
-    window whole_epoch as (partition by sequence_key, group_key, epoch)
+    window
+        whole_epoch as (partition by sequence_key, group_key, epoch),
+        here_and_above as (partition by sequence_key, group_key, epoch order by position desc)
 
 ),
 
@@ -105,7 +103,8 @@ final as (
         case when is_behind then null when leaves_in_part then ends_at else leaves_at end as leaves_at,
         case when is_behind then ends_at else ready_below end as ready_below,
         case when leaves_in_part then place_in_part else release_position end as release_position,
-        case when is_anchor and ends_at.us <= (select batch.clock_us from batch) then passed end as left_up_to,
+        case when is_anchor and ends_at.us <= (select batch.clock_us from {{ ref('int_resequencer__batch') }} as batch) then passed end
+            as left_up_to,
         case when is_anchor and last.known_at < ends_at and coalesce(last.position > received_up_to, last.position >= start_position) then named_struct(
             'range_start', coalesce(try_add(received_up_to, 1), start_position), 'range_end', last.position, 'state', 'skipped',
             'detected_us', last.known_at.us, 'blocking_us', cast(null as bigint)
