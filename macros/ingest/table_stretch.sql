@@ -6,8 +6,9 @@
     -#}
     {%- set column, is_number = quoted_name(landing.by[0]), landing.by | length == 1 and fields[landing.by[0]] in integer_types() -%}
     {%- set cursor, type = quoted_name(landing.cursor), fields[landing.cursor] -%}
+    {%- set has_cursor = 'not (' ~ lacks_cursor(cursor, {cursor: type}) ~ ')' -%}
     {%- if not bounds or bounds | length > 200 or flags.FULL_REFRESH or (with_others and not is_number) -%}
-        {%- do return(cursor ~ ' is not null') -%}
+        {%- do return(has_cursor) -%}
     {%- endif -%}
     {%- set stretches, numbers = [], [] -%}
     {%- for bound in bounds -%}
@@ -24,5 +25,5 @@
             {%- do stretches.append(column ~ ' is not null') -%}
         {%- endfor -%}
     {%- endif -%}
-    {%- do return(cursor ~ ' is not null and (' ~ stretches | join(' or ') ~ ')') -%}
+    {%- do return(has_cursor ~ ' and (' ~ stretches | join(' or ') ~ ')') -%}
 {%- endmacro %}

@@ -1,4 +1,4 @@
-{% macro warn_of_rows_without_cursor(relation, cursor, fields={}) -%}
+{% macro warn_of_rows_without_cursor(relation, cursor, fields) -%}
     {#- Warns, in every run, of rows of an existing table that have no value in the column by which new rows are found. -#}
     {%- set column = quoted_name(cursor) -%}
     {%- set count = run_query('select count(*) from ' ~ relation ~ ' where ' ~ lacks_cursor(column, {column: fields.get(cursor)})).rows[0][0] | int -%}
