@@ -6,7 +6,7 @@ import pytest
 from pyspark.sql import SparkSession
 from tests.unit.ledger import spark as spark
 
-from dbt.adapters.sparksession.steps import computed_once, nest_steps
+from dbt.adapters.sparksession.steps import RESOLVED, computed_once, nest_steps
 
 
 def squeezed(query: str) -> str:
@@ -198,3 +198,18 @@ def test_a_long_chain_has_no_with_clause_left(spark: SparkSession) -> None:
     nested = nest_steps(f"with {', '.join(steps)} select n from s39")
     assert "with" not in nested
     assert [row.n for row in spark.sql(nested).collect()] == [39]
+
+
+def test_a_long_chain_in_parts_gives_the_same(spark: SparkSession) -> None:
+    """`one` is in every part, and s50, which two read, has a part below it."""
+    steps = ["one as (select 1 as by)", f"s0 as ({ONCE}select 0 as n)"]
+    steps += [f"s{i} as (select n + by as n from s{i - 1} cross join one)" for i in range(1, 80)]
+    query = f"with {', '.join(steps)} select * from s79 cross join s50 cross join s0"
+    views, rest = computed_once(query, in_parts=True)
+    assert sum(step.startswith(RESOLVED) for _, step in views) > 2
+    for name, step in views:
+        spark.sql(step).createOrReplaceTempView(name)
+    assert [tuple(row) for row in spark.sql(rest).collect()] == [(79, 50, 0)]
+    for name, _ in views:
+        spark.catalog.dropTempView(name)
+    assert computed_once(query.replace(ONCE, ""), in_parts=True)[0] == []

@@ -2,11 +2,14 @@
 
 from dbt.adapters.base import AdapterPlugin
 
+from dbt.adapters.sparksession.compiling import take_shortcuts
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager, SparksessionCredentials
 from dbt.adapters.sparksession.impl import SparksessionAdapter
 from dbt.include import sparksession
 
 __all__ = ["Plugin", "SparksessionAdapter", "SparksessionConnectionManager", "SparksessionCredentials"]
+
+take_shortcuts()
 
 Plugin = AdapterPlugin(
     adapter=SparksessionAdapter,

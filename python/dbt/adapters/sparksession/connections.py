@@ -169,10 +169,15 @@ class SparksessionConnectionManager(SparkConnectionManager):  # type: ignore[mis
             for name, value in connection.credentials.server_side_parameters.items():
                 connection.handle.cursor().execute(f"set {name}={value}")
         else:
+            parameters = connection.credentials.server_side_parameters
             with dbt_errors():
-                spark_session(connection.credentials.server_side_parameters)
+                spark_session(parameters)
             connection = super().open(connection)
-            connection.handle = SparksessionConnectionWrapper(connection.handle.handle)
+            # The session has its settings now. dbt-spark would send all of them again before each statement.
+            address = {name: value for name, value in parameters.items() if name == "spark.remote"}
+            connection.handle = SparksessionConnectionWrapper(
+                SessionConnection(server_side_parameters=address)
+            )
         return connection
 
     def cleanup_all(self) -> None:

@@ -17,7 +17,7 @@ from dbt.adapters.sparksession.connections import SparksessionConnectionManager
 from dbt.adapters.sparksession.errors import ConfigurationError
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
 from dbt.adapters.sparksession.session import compute_once, forget
-from dbt.adapters.sparksession.steps import computed_once
+from dbt.adapters.sparksession.steps import computed_once, nest_steps
 
 logger = AdapterLogger("Sparksession")
 
@@ -84,6 +84,11 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         return str(sorted((name, value) for name, value in settings.items() if name.startswith("spark.sql.")))
 
     @available  # type: ignore[untyped-decorator]
+    def nest_steps(self, query: str) -> str:
+        """The query of a view with its steps as subqueries: Spark resolves it for each reader (steps.py)."""
+        return nest_steps(query)
+
+    @available  # type: ignore[untyped-decorator]
     def prepare_steps(self, query: str, schema: str) -> str:
         """A query with its steps as subqueries: Spark plans it faster (steps.py).
 
@@ -96,7 +101,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         Raises:
             DbtRuntimeError: with Spark's message.
         """
-        views, rest = computed_once(query)
+        views, rest = computed_once(query, in_parts=not self._is_over_thrift())
         self._model.views = []
         for name, step in views:
             logger.debug(f"Computed once, for all that read {name}:\n{step}")

@@ -27,7 +27,7 @@ from pyspark.sql.classic.dataframe import DataFrame as ClassicDataFrame
 
 from dbt.adapters.sparksession.errors import lake_in_use, server_unreachable
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
-from dbt.adapters.sparksession.steps import PLANNED
+from dbt.adapters.sparksession.steps import PLANNED, RESOLVED
 
 _DERBY_DIRECTORY = re.compile(r"jdbc:derby:(?:;databaseName=)?([^;]+)")
 _DEFAULT_CONNECT_PORT = 15002
@@ -172,9 +172,9 @@ def compute_once(name: str, query: str) -> None:
     What reads it does not see how it came about, so it is planned once as well. A query that says how its
     rows are spread (`/*+ repartition(…) */`) leaves them where Spark has spread them to, so that what reads
     it need not spread them again. One that is to be planned once (`-- planned once`) is computed as it is
-    read. Of any other, and of all over Spark Connect, Spark keeps the rows, as it is read first; where a
-    profile has `spark.checkpoint.dir` (a cluster's) it writes them there at once, so that they outlive a
-    worker.
+    read. Of any other, and of all over Spark Connect, Spark keeps the rows; where a profile has
+    `spark.checkpoint.dir` (a cluster's) it writes them there, so that they outlive a worker.
+    A part of a long chain (steps.py) is only resolved, and planned with what reads it.
 
     Args:
         name: Of the view.
@@ -182,17 +182,22 @@ def compute_once(name: str, query: str) -> None:
     """
     assert _session is not None
     frame = _session.sql(query)
-    if (_SPREAD.search(query) or PLANNED.search(query)) and isinstance(frame, ClassicDataFrame):
+    if query.startswith(RESOLVED):
+        frame.createOrReplaceTempView(name)
+    elif (_SPREAD.search(query) or PLANNED.search(query)) and isinstance(frame, ClassicDataFrame):
         _view_of_spread(frame, name)
     else:
         _kept(frame).createOrReplaceTempView(name)
 
 
 def _kept(frame: DataFrame) -> DataFrame:
-    """A query whose rows Spark keeps: with its workers, or where the profile says, as workers may be lost."""
+    """A query whose rows Spark keeps: with its workers, or where the profile says, as workers may be lost.
+
+    They are computed at once. Until then each task that reads them is sent the plans of all steps before.
+    """
     if isinstance(frame, ClassicDataFrame) and frame.sparkSession.conf.get(_CHECKPOINTS, None):
-        return frame.checkpoint(eager=True)  # written before it is read: a later one would come too late
-    return frame.localCheckpoint(eager=False)
+        return frame.checkpoint(eager=True)
+    return frame.localCheckpoint(eager=True)
 
 
 def _view_of_spread(frame: DataFrame, name: str) -> None:

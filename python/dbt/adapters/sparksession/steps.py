@@ -9,12 +9,17 @@ A step that several others read is planned as often as it is read, with all belo
 reads in turn: six readers of six readers are 36 copies. Steps with the line `-- computed once` can be taken
 out of the query. So can steps with the line `-- planned once`, however often they are read: what reads them
 is planned without what they are made of, which Spark would write out again at each mention of a column.
+
+Nested steps still take many passes, each over all that is not resolved yet. So a long chain can be cut into
+parts, each a view that Spark has resolved before it sees the next. The plan is the same.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter
+from functools import lru_cache
+from uuid import uuid4
 
 # Text, quoted names and comments: nothing in them is SQL.
 _OPAQUE = re.compile(r"'(?:[^'\\]|\\.)*'|`[^`]*`|\"(?:[^\"\\]|\\.)*\"|--[^\n]*|/\*.*?\*/", re.DOTALL)
@@ -25,9 +30,16 @@ _READ = re.compile(r"(?<![\w.])((?:from|join)\s+)(\w+)\b(?!\s*[.(])(\s+as\s+\w+)
 
 _ONCE = re.compile(r"^\s*-- computed once\b", re.MULTILINE)
 PLANNED = re.compile(r"^\s*-- planned once\b", re.MULTILINE)
+RESOLVED = "-- resolved once\n"
+
+_SELECT = re.compile(r"\bselect\b", re.IGNORECASE)
+# With 12 a ledger is resolved as fast; in one piece it takes twice as long.
+_SELECTS_OF_A_PART = 30
+# The texts of one query's steps are looked at again for each view that is taken out of it.
+_TEXTS_KEPT = 1024
 
 
-def computed_once(query: str) -> tuple[list[tuple[str, str]], str]:
+def computed_once(query: str, *, in_parts: bool = False) -> tuple[list[tuple[str, str]], str]:
     """A query without the steps that are to be computed once.
 
     Those are the ones with the line `-- computed once` that are read several times, and all with the line
@@ -35,11 +47,12 @@ def computed_once(query: str) -> tuple[list[tuple[str, str]], str]:
 
     Args:
         query: A query of Spark SQL that may begin with a `with` clause.
+        in_parts: Whether long chains are cut into parts, too; only in a query that has such steps.
 
     Returns:
         Name and query of each such step, in order, and the query that is left. Both read them, by their
         names, as views that are to be there; else they are complete, and nested as by nest_steps. Of a step
-        that is to be planned once, the query begins with that line.
+        that is to be planned once, the query begins with that line; that of a part with `RESOLVED`.
     """
     steps, rest = _split(query)
     readings = _readings([*steps, ("", rest)])
@@ -50,13 +63,20 @@ def computed_once(query: str) -> tuple[list[tuple[str, str]], str]:
     }
     views: list[tuple[str, str]] = []
     left: list[tuple[str, str]] = []
+    selects: Counter[str] = Counter()  # of each step that is left, with all that it reads
     for name, body in steps:
+        size = len(_SELECT.findall(_mask(body))) + sum(selects[read] for read in set(_names_read(body)))
         if name in taken:
             mark = "-- planned once\n" if PLANNED.search(body) else ""
-            views.append((name, mark + nest_steps(_join([*left, (name, body)], f"select * from {name}"))))
+            views.append((name, mark + _nested([*left, (name, body)], f"select * from {name}")))
+        elif in_parts and taken and readings[name] == 1 and size > _SELECTS_OF_A_PART:
+            part = f"{name}_{uuid4().hex}"  # another model may have the same step at the same time
+            views.append((part, RESOLVED + _nested([*left, (name, body)], f"select * from {name}")))
+            left.append((name, f"select * from {part}"))
         else:
+            selects[name.lower()] = size
             left.append((name, body))
-    return views, nest_steps(_join(left, rest))
+    return views, _nested(left, rest)
 
 
 def _join(steps: list[tuple[str, str]], rest: str) -> str:
@@ -66,6 +86,7 @@ def _join(steps: list[tuple[str, str]], rest: str) -> str:
     return "with " + ",\n".join(f"{name} as ({body}\n)" for name, body in steps) + f"\n{rest}"
 
 
+@lru_cache(maxsize=_TEXTS_KEPT)
 def nest_steps(query: str) -> str:
     """A query with each step that is read once written where it is read, and none that is not read at all.
 
@@ -77,9 +98,13 @@ def nest_steps(query: str) -> str:
     Returns:
         A query of the same meaning; one without a `with` clause as it is.
     """
-    steps, rest = _split(query)
+    return _nested(*_split(query))
+
+
+def _nested(steps: list[tuple[str, str]], rest: str) -> str:
+    """What nest_steps makes of a query that has been taken apart."""
     if not steps:
-        return query
+        return rest
     nested = [(name, nest_steps(body)) for name, body in steps]
     readings = _readings([*nested, ("", rest)])
     kept: list[tuple[str, str]] = []
@@ -105,9 +130,15 @@ def _readings(texts: list[tuple[str, str]]) -> Counter[str]:
         reader, text = texts[place]
         if counts[reader]:
             earlier = {name for name, _ in texts[:place]}
-            read = (names.get(found.group(2).lower()) for found in _READ.finditer(_mask(text)))
+            read = map(names.get, _names_read(text))
             counts.update(name for name in read if name in earlier)
     return counts
+
+
+@lru_cache(maxsize=_TEXTS_KEPT)
+def _names_read(query: str) -> tuple[str, ...]:
+    """The relations that a query reads, in small letters, each as often as it is read."""
+    return tuple(found.group(2).lower() for found in _READ.finditer(_mask(query)))
 
 
 def _mask(query: str) -> str:

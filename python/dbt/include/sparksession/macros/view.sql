@@ -52,11 +52,12 @@
   {%- endif %}
   {{ comment_clause() }}
   tblproperties ('dbt.view_definition' = '{{ adapter.view_definition(relation) }}')
+  {%- set query = adapter.nest_steps(sql) -%}
   {%- if config.get('contract').enforced -%}
-    {{ get_assert_columns_equivalent(sql) }}
+    {{ get_assert_columns_equivalent(query) }}
   {%- endif %}
   as
-    {{ sql }}
+    {{ query }}
 {%- endmacro -%}
 
 
