@@ -467,3 +467,10 @@ macros:
       - name: predicates
         type: string
         description: "SQL of the group's predicates, an array (row predicate)."
+  - name: writing_tasks
+    docs: {show: false}
+    description: "How many tasks write a batch of the MessageBox at most."
+    arguments:
+      - name: run
+        type: dict[string, any]
+        description: "What this run is about (messagebox_run)."

@@ -236,6 +236,10 @@ macros:
   - name: tidy_ledger
     docs: {show: false}
     description: "After the commit of every resequencer__tidy_every-th batch, drops what older batches carried over, forgets what is older than resequencer__retain, merges small files and removes files of old versions (post-hook)."
+    arguments:
+      - name: batch
+        type: dict[string, any]
+        description: "What this run is about (current_batch)."
   - name: tidy_messagebox
     docs: {show: false}
     description: "Post-hook of resequencer__messagebox: drops what older batches left open, merges small files, and removes files of old versions."
