@@ -9,7 +9,7 @@ ARGS ?=
 PYTHON ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run follow why action test test-long lint lint-sources lint-rest build docs report bench browser broker clean
+.PHONY: help setup run follow why action test test-long lint lint-sources lint-rest build classes docs report bench browser broker clean
 
 help: ## List the commands.
 	@awk 'BEGIN { FS = ":.*## " } /^[a-z-]+:.*## / { printf "make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -78,9 +78,22 @@ lint-rest: setup
 	$(BIN)/mypy
 	RESEQUENCER_HOME=target/lake/compiled $(BIN)/python -m lint.compiled
 
+# Tests start Java some thirty times. The build notes which classes it loads; out of an archive of them a start takes a third less.
+CLASSES := $(abspath $(VENV))/spark-classes
+LARGE_PAGES := -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+# The queries of unit tests are about a few rows each: compiling them takes longer than it saves.
+FEW_ROWS := -Dspark.sql.codegen.wholeStage=false -Dspark.sql.codegen.factoryMode=NO_CODEGEN -Dspark.buffer.pageSize=1m
+
 build: setup
-	@home=$$(mktemp -d) && trap 'rm -rf "$$home"' EXIT && \
-		echo "dbt build, on a new lake in $$home" && RESEQUENCER_HOME="$$home" $(BIN)/dbt build --target-path target/build
+	@home=$$(mktemp -d) && trap 'rm -rf "$$home"' EXIT && echo "dbt build, on a new lake in $$home" && \
+		SPARK_SUBMIT_OPTS='$(LARGE_PAGES) $(FEW_ROWS) "-XX:DumpLoadedClassList=$(CLASSES).txt"' RESEQUENCER_SHUFFLE_PARTITIONS=2 \
+		RESEQUENCER_HOME="$$home" $(BIN)/dbt build --target-path target/build
+
+# Java passes over an archive that is not there, or is of other jars.
+classes: build
+	@SPARK_SUBMIT_OPTS='-XX:+UseSerialGC -Xshare:dump "-XX:SharedClassListFile=$(CLASSES).txt" "-XX:SharedArchiveFile=$(CLASSES).jsa"' \
+		PYSPARK_PYTHON=$(BIN)/python $(BIN)/spark-submit --version >"$(CLASSES).log" 2>&1 || \
+		echo "Java made no archive of its classes, so tests take longer: $(CLASSES).log"
 
 browser: setup
 	@$(BIN)/python -m resequencer.environment browser
@@ -91,8 +104,9 @@ broker: setup
 # pytest comes last, so that its closing line is the last of the output. Two workers, each with a Spark of its own, take
 # one file of tests after the other.
 test: setup ## Run every check and every test.
-	$(call TOGETHER,lint-sources lint-rest build browser broker)
-	$(BIN)/pytest -m 'not long' -n 2 --dist loadfile --no-loadscope-reorder $(ARGS)
+	$(call TOGETHER,classes lint-sources lint-rest browser broker)
+	SPARK_SUBMIT_OPTS='$(LARGE_PAGES) "-XX:SharedArchiveFile=$(CLASSES).jsa"' \
+		$(BIN)/pytest -m 'not long' -n 2 --dist loadfile --no-loadscope-reorder $(ARGS)
 
 test-long: setup ## Run the tests that take hours, which `make test` leaves out.
 	RESEQUENCER_TIMES_EXAMPLES=40 $(BIN)/pytest tests/oracle --timeout 0
