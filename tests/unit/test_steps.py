@@ -213,3 +213,8 @@ def test_a_long_chain_in_parts_gives_the_same(spark: SparkSession) -> None:
     for name, _ in views:
         spark.catalog.dropTempView(name)
     assert computed_once(query.replace(ONCE, ""), in_parts=True)[0] == []
+
+
+def test_a_backslash_ends_nothing_in_a_raw_text() -> None:
+    nested = nest_steps(r"with a as (select split_part(p, r'\', 1), 'x') select * from a")
+    assert squeezed(nested) == r"select * from (select split_part(p, r'\', 1), 'x') as a"

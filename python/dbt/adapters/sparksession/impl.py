@@ -102,6 +102,8 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
             DbtRuntimeError: with Spark's message.
         """
         views, rest = computed_once(query, in_parts=not self._is_over_thrift())
+        # Of a model that writes several batches, the one before has been written.
+        self._forget(self._model.views)
         self._model.views = []
         for name, step in views:
             logger.debug(f"Computed once, for all that read {name}:\n{step}")

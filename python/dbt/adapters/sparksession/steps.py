@@ -22,7 +22,11 @@ from functools import lru_cache
 from uuid import uuid4
 
 # Text, quoted names and comments: nothing in them is SQL.
-_OPAQUE = re.compile(r"'(?:[^'\\]|\\.)*'|`[^`]*`|\"(?:[^\"\\]|\\.)*\"|--[^\n]*|/\*.*?\*/", re.DOTALL)
+_OPAQUE = re.compile(
+    r"\b[rR](?:'[^']*'|\"[^\"]*\")"  # a raw text, in which a backslash escapes nothing
+    r"|'(?:[^'\\]|\\.)*'|`[^`]*`|\"(?:[^\"\\]|\\.)*\"|--[^\n]*|/\*.*?\*/",
+    re.DOTALL,
+)
 _FIRST = re.compile(r"\s*with\s+(\w+)\s+as\s*\(", re.IGNORECASE)
 _NEXT = re.compile(r"\s*,\s*(\w+)\s+as\s*\(", re.IGNORECASE)
 # Where a relation is read, with the alias it has there.

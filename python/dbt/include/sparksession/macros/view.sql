@@ -52,7 +52,7 @@
   {%- endif %}
   {{ comment_clause() }}
   tblproperties ('dbt.view_definition' = '{{ adapter.view_definition(relation) }}')
-  {%- set query = adapter.nest_steps(sql) -%}
+  {%- set query = adapter.nest_steps(sql) if has_steps(sql) else sql -%}
   {%- if config.get('contract').enforced -%}
     {{ get_assert_columns_equivalent(query) }}
   {%- endif %}
