@@ -18,10 +18,12 @@ order_groups as (
 counted as (
 
     -- One row per entry; whether its number is still to be given, and whether it is now: what is later than the clock waits for its own.
+    -- A repeated id (unique_ids) gets none.
     select
         entries.*,
         order_groups.counts_arrivals and entries.kind = 'message' and entries.is_new as awaits_number,
-        order_groups.counts_arrivals and entries.kind = 'message' and entries.is_new and entries.is_ordered as counts
+        order_groups.counts_arrivals and entries.kind = 'message' and entries.is_new and entries.is_ordered
+        and entries.rejected_as is null as counts
     from entries
     left join order_groups on entries.order_group = order_groups.order_group
 

@@ -17,7 +17,7 @@ unit_tests:
     model: int_resequencer__numbered
     description: >
       new: by arrival, ties by place. carried: the sequence had given 7, and a message of it is held. later: behind the clock. keyed: has keys. A
-      message that was rejected beforehand takes no number (refused).
+      message that was rejected beforehand takes no number (refused), nor does a repeated id (place 3).
     overrides:
       vars:
         resequencer__policies: []
@@ -33,13 +33,14 @@ unit_tests:
         rows: |
           select
               kind, is_ordered, is_new, xxhash64(name) as sequence_key, name as group_key, case name when 'keyed' then name else 'fifo' end as order_group,
-              cast(number as bigint) as sequence_number, cast(number as bigint) as position,
+              cast(number as bigint) as sequence_number, cast(number as bigint) as position, case place when 3 then 'duplicate' end as rejected_as,
               case when at is not null then named_struct('us', at, 'place', place) end as came_at,
               case when kind = 'state' then named_struct('state', named_struct('newest_number', 7L)) end as aside
           from values
               ('new', 'message', true, true, 0, 5, 2),
               ('new', 'message', true, true, 0, 5, 1),
               ('new', 'message', true, true, 0, 4, 9),
+              ('new', 'message', true, true, 0, 4, 3),
               ('carried', 'state', true, false, 6, null, null),
               ('carried', 'message', true, false, 7, 1, 1),
               ('carried', 'message', true, true, 0, 3, 1),
@@ -52,6 +53,7 @@ unit_tests:
       format: csv
       rows: |
         group_key,kind,came_at,sequence_number
+        new,message,"struct(4, 3)",
         new,message,"struct(4, 9)",1
         new,message,"struct(5, 1)",2
         new,message,"struct(5, 2)",3

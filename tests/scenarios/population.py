@@ -153,6 +153,7 @@ MODES: dict[str, st.SearchStrategy[Ruleset]] = {
         *[written_in_parts(st.one_of(value_rulesets(), value_rulesets(), plain_rulesets()))] * 4,
         st.one_of(fifo_rulesets(), ticking(fifo_rulesets())),
     ),
+    "queues": st.builds(replace, st.one_of(fifo_rulesets(), ticking(fifo_rulesets())), unique_ids_us=st.sampled_from([1, 4, 8, 1_000])),
     "room": st.one_of(crowded_rulesets(), ticking(crowded_rulesets())),
     "more_room": st.one_of(more_crowded_rulesets(), more_crowded_rulesets(), ticking(more_crowded_rulesets())),
     "epochs": reopening_rulesets(),

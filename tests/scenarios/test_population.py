@@ -14,6 +14,7 @@ MEETS = {
     "gaps": ORDER | {"suspended", "stood in", "passed over", "left as a whole", "wrapped", "counted down", "baking"},
     "claims": ORDER | {"claimed", "nohit", "missing_key", "baking"},
     "keys": ORDER | {"claimed", "session_open", "baking", "in two parts", "grouped by a template"},
+    "queues": {"released", "duplicate", "after_clock"},
     "room": ORDER | {"overflow", "baking", "waiting_for_predecessor"},
     "more_room": ORDER | {"overflow", "baking", "waiting_for_predecessor", "wrapped", "due at the next tick"},
     "pairs": ORDER | {
