@@ -38,8 +38,8 @@ resequencer:
         spark.sql.session.timeZone: UTC
         # A ledger partition is written by one task that keeps its few files open: saves a sort of every row.
         spark.sql.maxConcurrentOutputFileWriters: "64"
-        # Small tables: two tasks read a Delta log faster than fifty.
-        spark.databricks.delta.snapshotPartitions: "2"
+        # Small tables: one task reads a Delta log faster than fifty, and each query of a table asks it.
+        spark.databricks.delta.snapshotPartitions: "1"
         # Spark joins partitions that turn out small; of large ones each has to fit into memory to be sorted there.
         spark.sql.shuffle.partitions: "{{ env_var('RESEQUENCER_SHUFFLE_PARTITIONS', '64') }}"
         spark.sql.adaptive.advisoryPartitionSizeInBytes: 24m

@@ -772,7 +772,7 @@ macros:
         description: "Files, as new_landing_files returns them."
   - name: times_out_of_range
     docs: {show: false}
-    description: "What to read a Parquet file by whose times Spark has no room for, as {table, columns, times}; none where something else is wrong with it."
+    description: "What to read a Parquet file by whose times Spark has no room for, as {table, fields}; none where something else is wrong with it."
     arguments:
       - name: landing
         type: dict[string, any]
@@ -780,6 +780,22 @@ macros:
       - name: file
         type: dict[string, any]
         description: "A file, as new_landing_files returns it."
+  - name: _times_as_numbers
+    docs: {show: false}
+    description: "How to read a value of a Parquet file with some of its times as milliseconds, as {times, type, value}."
+    arguments:
+      - name: value
+        type: string
+        description: "SQL of the value."
+      - name: type
+        type: dict[string, any]
+        description: "Its type, as described_columns has it."
+      - name: numbers
+        type: list[string]
+        description: "Those of its `times` that are read as numbers."
+  - name: committed_ingest
+    docs: {show: false}
+    description: "After the commit of resequencer__arrivals: the number of the newest ingest, whose fields the invocation knows from then on."
   - name: unreadable_files
     docs: {show: false}
     description: "Those of the files that Spark cannot read to their end, although they cannot be read all at once: parts of them are tried."

@@ -4,7 +4,7 @@
         where a record nests so deep that it could not write the type down; Parquet has no records to look into, and such a field is text.
     -#}
     {#- Fields that differ only in case are two; without this Spark would refuse the file. It shortens long types. -#}
-    {%- do run_query('set spark.sql.caseSensitive = true') -%}
+    {%- do set_for_now('spark.sql.caseSensitive', 'true') -%}
     {%- do run_query('set spark.sql.debug.maxToStringFields = 1000000') -%}
     {%- set view = landing_view(landing.format, landing, files) -%}
     {%- set fields, nested, deep = {}, [], [] -%}
@@ -17,6 +17,6 @@
         {%- for column in described_columns('resequencer_fields') -%}{%- do fields.update({column.name: type_as_ddl(column.type, deepest_type())}) -%}{%- endfor -%}
     {%- endif -%}
     {%- do run_query('reset spark.sql.debug.maxToStringFields') -%}
-    {%- do run_query('set spark.sql.caseSensitive = false') -%}
+    {%- do put_back('spark.sql.caseSensitive') -%}
     {%- do return(none if view is none or (deep and landing.format == 'json') else fields) -%}
 {%- endmacro %}

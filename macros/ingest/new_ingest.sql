@@ -27,5 +27,6 @@
     {%- if execute and (files or number > 1 or not settings().columns) -%}
         {%- do check_columns(record_fields(fields)) -%}
     {%- endif -%}
+    {%- do graph.update({'_resequencer_ingest': {'number': number if files else newest, 'fields': fromjson(fields | tojson)}}) if execute -%}
     {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none}) -%}
 {%- endmacro %}

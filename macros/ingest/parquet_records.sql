@@ -10,17 +10,7 @@
         {%- endif -%}
     {%- endfor -%}
     {%- for file in files | selectattr('out_of_range', 'defined') -%}
-        {%- set fields = [] -%}
-        {%- for column in file.out_of_range.columns -%}
-            {%- set name = quoted_name(column) -%}
-            {%- if column in file.out_of_range.times -%}
-                {%- set time = 'get_json_object(' ~ as_json("named_struct('at', timestamp_millis(" ~ name ~ '))') ~ ", '$.at')" -%}
-                {%- do fields.append('case when ' ~ name ~ ' between -9223372036854775 and 9223372036854775 then ' ~ time ~ ' else cast(' ~ name ~ ' as string) end as ' ~ name) -%}
-            {%- else -%}
-                {%- do fields.append(name) -%}
-            {%- endif -%}
-        {%- endfor -%}
-        {%- do readers.append({'relation': file.out_of_range.table, 'files': [file], 'fields': fields | join(', ')}) -%}
+        {%- do readers.append({'relation': file.out_of_range.table, 'files': [file], 'fields': file.out_of_range.fields}) -%}
     {%- endfor -%}
     {%- for reader in readers %}
     select

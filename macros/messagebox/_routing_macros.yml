@@ -470,7 +470,3 @@ macros:
   - name: writing_tasks
     docs: {show: false}
     description: "How many tasks write a batch of the MessageBox at most."
-    arguments:
-      - name: run
-        type: dict[string, any]
-        description: "What this run is about (messagebox_run)."

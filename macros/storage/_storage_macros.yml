@@ -227,6 +227,10 @@ macros:
   - name: tidy_arrivals
     docs: {show: false}
     description: "After every resequencer__tidy_every-th ingest, merges small files of the arrivals and removes files of old versions (post-hook)."
+    arguments:
+      - name: number
+        type: optional[int]
+        description: "Of the newest ingest; none while there is none."
   - name: tidy_inputs
     docs: {show: false}
     description: "After every resequencer__tidy_every-th ingest, merges small files of the deliveries and actions and removes files of old versions (post-hook)."

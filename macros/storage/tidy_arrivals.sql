@@ -1,7 +1,6 @@
-{% macro tidy_arrivals() -%}
+{% macro tidy_arrivals(number) -%}
     {#- After every resequencer__tidy_every-th ingest: small files are merged, files of old table versions removed. -#}
     {%- if execute -%}
-        {%- set number = newest_group(this, 'ingest_batch') -%}
         {%- set after = tidy_after(this, number, 'ingest_batch', "kind = 'file'") -%}
         {%- if after is not none -%}
             {%- do merge_groups(this, after, number, 'ingest_batch', ['file', 'record', 'unreadable'], 'kind') -%}

@@ -374,7 +374,7 @@ final as (
 )
 {% endif %}
 
-select /*+ coalesce({{ writing_tasks(run) }}) */ * from final
+select /*+ coalesce({{ writing_tasks() }}) */ * from final
 {{ unless_overtaken(
     "select case when newest.batch.invocation = '" ~ invocation_id ~ "' then " ~ (run.last or 0) ~ " else newest.batch.number end from " ~ messagebox_relation()
     ~ " as newest where newest.disposition = 'current'", (run.last or 0) + 1
