@@ -39,6 +39,8 @@ java          `dbt run` over ten rows with the profile's Java options beside tho
               runs (java-short), over many beside none (java-long)
 follow        `make follow`: from a file's landing to its messages in released, beside a warm   –          none lost
               `dbt run` in turn; then time and memory of many runs, and kills
+p             four processors on 1,000 sessions, beside the same without order; p-next: from  3,000      none
+              a session's message to its next beside `make follow`, and alone
 soak          many runs on sequences that never end: seconds and files                        –          none
 
 --only also takes: rulesets (a10 a1000 amix), acknowledged (a+ b+), advice (f g),
@@ -53,7 +55,7 @@ import os
 import tempfile
 from pathlib import Path
 
-from bench import cold, following, measures, messagebox, poison, report
+from bench import cold, following, measures, messagebox, poison, processors, report
 from bench.lake import ROOT, Lake
 
 MILLION = 1_000_000
@@ -61,7 +63,7 @@ ROWS = {
     "a": 2 * MILLION, "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
-    "follow": 0, "soak": 0,
+    "follow": 0, "p": 0, "soak": 0,
 }  # fmt: skip
 """Each with how many arrivals are generated for it."""
 GROUPS = {
@@ -157,6 +159,8 @@ def main() -> None:
             add(*cold.java_options(lake, counts["java"], rounds, arguments.java_options))
         if "follow" in chosen:
             add(following.follow(lake, arguments.landings))
+        if "p" in chosen:
+            add(*processors.handing_on(lake, rounds))
         if "soak" in chosen:
             results.soak = measures.soak(lake, arguments.soak_runs)
             report.write(folder, results)

@@ -12,9 +12,10 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 from bench.lake import ROOT, Lake
 from bench.measures import Measure
@@ -54,6 +55,18 @@ class Following:
     home: Path
     landing: Landing
     process: subprocess.Popen[bytes] | None = None
+    settings: dict[str, Any] = field(default_factory=dict)
+    """Besides the landing folder, without their prefix."""
+    target: dict[str, str] = field(default_factory=dict)
+    """Variables of the environment that name another target than the embedded one."""
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """Of a process on its lake."""
+        return {
+            **os.environ, "PYTHONPATH": os.pathsep.join([str(ROOT / "python"), str(ROOT)]),
+            "RESEQUENCER_HOME": str(self.home / "lake"), "RESEQUENCER_SCHEMA": "follow", **self.target,
+        }  # fmt: skip
 
     def start(self) -> None:
         """Start it; the lake is as it was left."""
@@ -61,17 +74,14 @@ class Following:
         settings = {
             "landing": {"format": "json", "path": str(self.landing.folder)},
             "rulesets": [{"name": "all"}],
+            **self.settings,
         }
         dbt_vars = json.dumps({f"resequencer__{name}": value for name, value in settings.items()})
-        variables = {
-            **os.environ, "PYTHONPATH": os.pathsep.join([str(ROOT / "python"), str(ROOT)]),
-            "RESEQUENCER_HOME": str(self.home / "lake"), "RESEQUENCER_SCHEMA": "follow",
-        }  # fmt: skip
         with self.log.open("ab") as output:
             self.process = subprocess.Popen(
                 [sys.executable, "-m", "resequencer.follow", "--every", f"{LOOK_EVERY_SECONDS}s", "--", "--vars", dbt_vars,
                  "--target-path", str(self.home / "target"), "--log-path", str(self.home / "logs")],
-                cwd=ROOT, env=variables, stdout=output, stderr=subprocess.STDOUT, start_new_session=True,
+                cwd=ROOT, env=self.environment, stdout=output, stderr=subprocess.STDOUT, start_new_session=True,
             )  # fmt: skip
 
     def kill(self) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import time
 from dataclasses import dataclass, field
 from itertools import pairwise
 from pathlib import Path
@@ -49,7 +48,6 @@ class Lake:
     project: Project
     folder: Path
     handed: list[Message] = field(default_factory=list)
-    seconds: list[float] = field(default_factory=list)
 
     def processor(self, name: str) -> Processor:
         return Processor(SparkSession.active(), Folder(self.folder), schema=self.project.schema, name=name)
@@ -60,7 +58,6 @@ class Lake:
             assert processor.lease(100, HOUR)
             for message in processor.hand_on():
                 self.handed.append(message)
-                self.seconds.append(time.monotonic())
                 fails = message.sequence_number == 2 and message.ruleset != "lost"
                 processor.report(message, "failed" if fails else "delivered")
 
@@ -193,9 +190,9 @@ def test_what_may_be_handed_on_next(worked: Lake) -> None:
     ]
 
 
-def test_how_long_from_one_outcome_to_the_next(worked: Lake) -> None:
-    """In turn: the outcomes of one round are written together, before the next."""
-    assert sorted(b - a for a, b in pairwise(worked.seconds))[len(worked.seconds) // 2] < 1
+def test_the_outcomes_of_one_round_are_written_together(worked: Lake) -> None:
+    """So a session's next message waits for one write, however many sessions there are. In seconds: row p-next of the benchmark."""
+    assert len(list(worked.folder.glob("processor-*.json"))) == len(GOES_ON)
 
 
 STAND_INS = [

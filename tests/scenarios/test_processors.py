@@ -383,31 +383,15 @@ def test_processors_fight_over_sessions(
 
 
 @pytest.mark.long
-def test_what_order_costs(tmp_path: Path) -> None:
-    """Four processors on a thousand sessions, and the same messages without order: how long both take."""
-    took: dict[str, float] = {}
-    for name, waits_for in {"in order": "'deliveries'", "as they come": "cast(null as string)"}.items():
-        folder = tmp_path / name.replace(" ", "_")
-        folder.mkdir()
-        with fight(
-            folder, 1_000, 3, seconds=HOUR, pause=0, is_invented=True, waits_for=waits_for, sessions_each=100
-        ) as lake:
-            begun = time.monotonic()
-            processors = [lake.start(processor) for processor in "abcd"]
-            try:
-                wait_until(lambda: len(outcomes(lake.folder / "deliveries")) >= 3_000, 3_600)
-                took[name] = time.monotonic() - begun
-            finally:
-                ended = [stopped(processor) for processor in processors]
-            assert [code for code, _ in ended] == [0] * 4, ended
-            if name == "in order":
-                assert_in_order_and_once(lake, versions(lake.leases), 3_000)
-    assert took["in order"] < 3 * took["as they come"], took
+def test_four_processors_on_a_thousand_sessions_of_which_one_is_killed(tmp_path: Path) -> None:
+    """What order costs them is row p of the benchmark."""
+    with fight(tmp_path, 1_000, 3, seconds=90, pause=0.02, is_invented=True, sessions_each=100) as lake:
+        assert_survives(lake, 3_000, kills=1, names="wxyz")
 
 
-def assert_survives(lake: Fight, count: int, kills: int) -> None:
+def assert_survives(lake: Fight, count: int, kills: int, names: str = "abc") -> None:
     """All is handed on, in order and by who had the session, though so many processors are killed."""
-    processors = {name: lake.start(name) for name in "abc"}
+    processors = {name: lake.start(name) for name in names}
     killed: list[str] = []
     paused = ""
     try:
