@@ -34,8 +34,8 @@ COMPILES_LITTLE = (
 # for it. Over a few rows there is nothing to adapt to, either: each part of a query that is planned once more when another
 # has run costs a tenth of a run. Large pages of memory, where the system has them, save a twentieth of Java's time.
 JAVA_OPTIONS = (
-    f"-XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -Xmn1g -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
-    f" {FEW_ROWS} -Dspark.sql.adaptive.enabled=false"
+    f"-XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -Xmn1g -Xms2g -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
+    f" {FEW_ROWS} -Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false"
 )
 # One test after the other in one process needs more than a run. Tests that start a process give it what the profile does.
 DRIVER_MEMORY = "4g"
@@ -56,6 +56,9 @@ def lake(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     home = tmp_path_factory.mktemp("lake")
     os.environ["RESEQUENCER_HOME"] = str(home)
     os.environ["RESEQUENCER_TARGET"] = "embedded"
+    # A test has started a server, and this process to run others over it.
+    if remote := os.environ.get("RESEQUENCER_TEST_REMOTE"):
+        os.environ.update(RESEQUENCER_TARGET="connect", RESEQUENCER_SPARK_REMOTE=remote)
     os.environ.setdefault("RESEQUENCER_SHUFFLE_PARTITIONS", "2")
     os.environ["RESEQUENCER_JAVA_OPTIONS"] = JAVA_OPTIONS
     os.environ["RESEQUENCER_DRIVER_MEMORY"] = DRIVER_MEMORY

@@ -28,13 +28,14 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.driver.extraJavaOptions": (
             # Short queries on few cores: compiling less is faster. With room for what is compiled Java looks for none.
             "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=512m"
+            " -Xss64m"  # statements nest deep
             f" -Dderby.stream.error.file={home}/derby.log -Dlog4j2.configurationFile={_LOGGING}"
         ),
         "spark.hadoop.javax.jdo.option.ConnectionURL": metastore,
         "spark.sql.warehouse.dir": f"{home}/warehouse",
         "spark.sql.extensions": "io.delta.sql.DeltaSparkSessionExtension",
         "spark.sql.catalog.spark_catalog": "org.apache.spark.sql.delta.catalog.DeltaCatalog",
-        "spark.databricks.delta.snapshotPartitions": "2",
+        "spark.databricks.delta.snapshotPartitions": "1",
         "spark.sql.shuffle.partitions": "2",
         # Over a few rows a query that is run once is not worth compiling, and there is nothing to adapt to.
         "spark.sql.codegen.wholeStage": "false",
@@ -72,7 +73,7 @@ class Server:
 
 
 @contextmanager
-def connect_server(home: Path, **environment: str) -> Iterator[Server]:
+def connect_server(home: Path, memory: str = "1g", **environment: str) -> Iterator[Server]:
     """A Spark Connect server with a lake of its own, stopped at the end if it still runs then.
 
     Raises:
@@ -80,7 +81,7 @@ def connect_server(home: Path, **environment: str) -> Iterator[Server]:
     """
     port = free_port()
     settings = {"spark.sql.catalogImplementation": "hive", "spark.connect.grpc.binding.port": str(port)}
-    settings["spark.connect.grpc.binding.address"] = "127.0.0.1"
+    settings |= {"spark.connect.grpc.binding.address": "127.0.0.1", "spark.driver.memory": memory}
     with _server(home, _CONNECT_SERVER, port, settings, [], environment) as process:
         yield Server(f"sc://127.0.0.1:{port}", process.pid)
 
@@ -95,11 +96,7 @@ def thrift_server(home: Path) -> Iterator[Server]:
     port = free_port()
     bound = {"hive.server2.thrift.port": str(port), "hive.server2.thrift.bind.host": "127.0.0.1"}
     arguments = [part for name, value in bound.items() for part in ("--hiveconf", f"{name}={value}")]
-    # Statements nest deep.
-    options = {
-        "spark.driver.extraJavaOptions": spark_settings(home)["spark.driver.extraJavaOptions"] + " -Xss64m"
-    }
-    with _server(home, _THRIFT_SERVER, port, options, arguments, {}) as process:
+    with _server(home, _THRIFT_SERVER, port, {}, arguments, {}) as process:
         yield Server(str(port), process.pid)
 
 

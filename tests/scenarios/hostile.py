@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import re
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 LARGEST = 9_223_372_036_854_775_807
@@ -52,6 +54,9 @@ VALUES: list[str | None] = [
     "[" * 300 + "]" * 300,
     '{"a":' * 300 + "1" + "}" * 300,
 ]
+TEN_MEGABYTES = json.dumps("x" * 10_000_000)
+# What stands between the separators of HL7, X12, EDIFACT, FIX and CSV.
+TEXT_FIELD = re.compile(r"[^|^*~+:=,'\x00-\x1f]+")
 # Not one is a record: quotes that do not close, and what follows a record.
 LINES = ['{"id": "broken', '{"id": "broken"} "', '{"id": "broken", "n": 1, }', "NaN"]
 
@@ -69,6 +74,7 @@ GOOD: dict[str, Any] = {
     "xml": "<a><b>1</b></a>", "n": 1, "totals": "9,8", "place": 1, "at": 1767225600000, "zone": "yyyy", "tag": "t",
     "val": "%41", "url": "http://example.org/x", "meta": {"a b": "the body", "seq no": 1},
 }  # fmt: skip
+FIELDS = ["id", "dev", *GOOD]
 
 
 def record(**fields: Any) -> str:
@@ -86,10 +92,9 @@ def landing(part: int) -> tuple[list[str], set[str]]:
     """Lines of one file, the hostile ones among the good, and the ids of the good ones."""
     lines: list[str] = []
     good: set[str] = set()
-    fields = ["id", "dev", *GOOD]
     hostile = [
         with_value(field, value, id=f"bad-{part}-{field}-{i}", dev=f"bad-{part}-{field}-{i}")
-        for field in fields
+        for field in FIELDS
         for i, value in enumerate(VALUES)
     ] + LINES
     for place, line in enumerate(hostile):
@@ -115,7 +120,7 @@ def spoilt_cells(line: str) -> list[str]:
     return variants
 
 
-def spoilt(line: str) -> list[str]:
+def spoilt(line: str, turn: int = 0) -> list[str]:
     """A record of any format, each time with something wrong: one hostile value in one field, or text that is none."""
     variants = [
         line[: len(line) // 2],
@@ -125,18 +130,44 @@ def spoilt(line: str) -> list[str]:
         line + "x" * 100_000,
         XML_BOMB,
     ]
-    try:
-        fields = json.loads(line)
-    except ValueError:
-        return [variant for variant in variants if variant.strip()]
-    places: list[tuple[str, ...]] = [(name,) for name in fields]
-    places += [(name, inner) for name, value in fields.items() if isinstance(value, dict) for inner in value]
-    for number, place in enumerate(places):
-        # Each field gets a third of the values; of three fields or records all are tried.
-        for value in VALUES[number % 3 :: 3]:
-            whole = json.loads(line)
-            at = whole[place[0]] if len(place) > 1 else whole
-            at[place[-1]] = "@"
-            text = json.dumps(whole)
-            variants.append(text.replace('"@"', value, 1) if value is not None else text)
-    return variants
+    for number, (before, after) in enumerate(fields_of(line).values()):
+        # Each field gets a third of the values, and another third in each turn.
+        variants += [put_between(before, value, after) for value in VALUES[(number + turn) % 3 :: 3]]
+    return [variant for variant in variants if variant.strip()]
+
+
+def with_ten_megabytes(line: str, settings: str) -> list[str]:
+    """A record with 10 MB in one field: in each that the settings name; where fields have no names, in four along the record."""
+    fields = fields_of(line)
+    words = set(re.findall(r"\w+", settings))
+    chosen = [around for path, around in fields.items() if path[-1] in words]
+    chosen = chosen or [*fields.values()][:: len(fields) // 4 + 1]
+    return [put_between(before, TEN_MEGABYTES, after) for before, after in chosen]
+
+
+def put_between(before: str, value: str | None, after: str) -> str:
+    """A value in place of a field: as it is in JSON, without its quotes in text."""
+    return before + ((value or "null") if before.startswith("{") else (value or "").strip('"')) + after
+
+
+def fields_of(line: str) -> dict[Sequence[str | int], tuple[str, str]]:
+    """The text before and after each field of a record, by its path: of JSON at any depth, else between separators."""
+    if not line.startswith("{"):
+        return {(one.start(),): (line[: one.start()], line[one.end() :]) for one in TEXT_FIELD.finditer(line)}
+    fields: dict[Sequence[str | int], tuple[str, str]] = {}
+    for path in paths_in(json.loads(line)):
+        whole = parent = json.loads(line)
+        for name in path[:-1]:
+            parent = parent[name]
+        parent[path[-1]] = "@"
+        before, _, after = json.dumps(whole).partition('"@"')
+        fields[path] = before, after
+    return fields
+
+
+def paths_in(value: Any) -> Iterator[tuple[str | int, ...]]:
+    """Of all fields of objects and elements of arrays."""
+    if isinstance(value, dict | list):
+        for name, inner in value.items() if isinstance(value, dict) else enumerate(value):
+            yield (name,)
+            yield from ((name, *path) for path in paths_in(inner))

@@ -21,29 +21,17 @@ from pyspark.sql import Row, SparkSession
 from resequencer.follow import forget_compiled
 
 ROOT = Path(__file__).resolve().parents[2]
+# Settings that change no model's place in the graph, nor its configuration (test_parsing.py): they matter to a run only.
+OF_A_RUN = {
+    "as_of", "rulesets", "ruleset_defaults", "columns", "policies", "forwarding", "landing", "compile_from", "max_undecodable",
+    "max_skipped_ranges", "retain", "tidy_every", "producer", "advice_slice", "what_if_from", "what_if_to", "sequence_class",
+    "pipelines", "publisher", "max_references",
+}  # fmt: skip
 # Settings of which parsing asks only whether they are there, and in which form: what they hold matters to a run.
 CONTENTS = {
-    *(
-        "rulesets",
-        "subscriptions",
-        "columns",
-        "policies",
-        "forwarding",
-        "pipelines",
-        "publisher",
-        "throughput",
-        "resend",
-    ),
-    *(
-        "landing",
-        "deliveries",
-        "actions",
-        "arrivals_relation",
-        "arrivals_cursor",
-        "arrivals_cursor_by",
-        "arrivals_lookback",
-    ),
-}
+    "subscriptions", "throughput", "resend", "counter", "deliveries", "actions", "arrivals_relation", "arrivals_cursor",
+    "arrivals_cursor_by", "arrivals_lookback",
+}  # fmt: skip
 # What parsing the project gave, by what it asked for; all projects of a process share it.
 _parsed: dict[str, Manifest] = {}
 # The schema that each of them is for now.
@@ -124,7 +112,7 @@ class Project:
         if manifest is not None:
             forget_compiled(manifest)
         return dbtRunner(manifest=manifest, callbacks=self.callbacks).invoke(
-            ["--quiet" if self.quiet else "--no-quiet", "--no-write-json", command, "--project-dir", str(self.root), "--profiles-dir", str(self.profiles),
+            ["--quiet" if self.quiet else "--no-quiet", "--no-write-json", "--log-level-file", "warn", command, "--project-dir", str(self.root), "--profiles-dir", str(self.profiles),
              "--target-path", str(self.landing.parent / "target"), "--vars", json.dumps(dbt_vars), *arguments]
         )  # fmt: skip
 
@@ -189,7 +177,9 @@ class Project:
 def asked_by_parsing(settings: dict[str, Any]) -> str:
     """What parsing asks of the settings, as a text: what it gives is the same where this is the same."""
     asked = {
-        name: form(value) if name in CONTENTS else value for name, value in without_clock(settings).items()
+        name: form(value) if name in CONTENTS else value
+        for name, value in settings.items()
+        if name not in OF_A_RUN and value is not None
     }
     return json.dumps(asked, sort_keys=True, default=str)
 

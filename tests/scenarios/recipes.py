@@ -137,8 +137,14 @@ def fill_table(project: Project, recipe: Recipe) -> None:
     spark = SparkSession.active()
     spark.sql(f"create schema if not exists {project.schema}")
     spark.sql(recipe.create.replace(relation, table))
+    insert_rows(table, recipe.records)
+
+
+def insert_rows(table: str, records: list[str]) -> None:
+    """Lines of JSON as rows of a table; what does not fit its column is null."""
+    spark = SparkSession.active()
     row = spark.table(table).schema.simpleString()
-    lines = spark.createDataFrame([(line,) for line in recipe.records], "line string")
+    lines = spark.createDataFrame([(line,) for line in records], "line string")
     read = lines.select(sql.from_json("line", row.replace("binary", "string")).cast(row).alias("read"))
     read.select("read.*").write.insertInto(table)
 

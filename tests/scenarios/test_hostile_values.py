@@ -12,7 +12,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 from tests.scenarios import one_value
-from tests.scenarios.hostile import COLUMNS, VALUES, landing
+from tests.scenarios.hostile import COLUMNS, FIELDS, TEN_MEGABYTES, VALUES, landing, with_value
 from tests.scenarios.one_value import ALL, DEEP, KINDS, PLACES, TWINS, Place, decode, differing, good, spoilt
 from tests.scenarios.project import Project, failure_text
 from tests.scenarios.test_fuzzed_landing import VERDICTS
@@ -38,7 +38,9 @@ def check(project: Project, landed: int, good: set[str]) -> None:
     assert {id: (row["outcome"], row["body"]) for id, row in found.items()} == dict.fromkeys(
         good, ("released", "the b")
     )
-    failures = project.query("select reason, detail, raw_record from {s}.resequencer__failure")
+    failures = project.query(
+        "select reason, detail, left(raw_record, 100) as raw_record from {s}.resequencer__failure"
+    )
     assert {row["reason"] for row in failures} <= REASONS
     assert all(row["detail"] and row["raw_record"] for row in failures)
     raised = [row["detail"] for row in failures if "raises an error" in row["detail"]]
@@ -64,6 +66,20 @@ def test_one_hostile_value_touches_no_other_record(project: Project) -> None:
     project.run("--full-refresh", as_of=AFTER, compile_from=1_000_000)
     assert sorted(project.query(VERDICTS)) == before
     assert project.query("select * from {s}.resequencer__format_errors") == []
+
+
+@pytest.mark.long
+def test_ten_megabytes_in_any_field_touch_no_other_record(project: Project) -> None:
+    project.variables |= SETTINGS
+    landed, good = 0, set[str]()
+    for part in (1, 2):
+        lines, others = landing(part)
+        for place, field in enumerate(FIELDS):
+            lines.insert(40 * place, with_value(field, TEN_MEGABYTES, id=f"large-{part}-{field}", dev=field))
+        project.land(f"part-{part}.json", lines)
+        project.run(as_of=AFTER)
+        landed, good = landed + len(lines), good | others
+        check(project, landed, good)
 
 
 KEYS: dict[str, dict[str, Any]] = {
@@ -207,6 +223,36 @@ def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
     text = project.query("select detail from {s}.resequencer__failure where message_id = 'ms-2'")
     assert str(largest) in text[0]["detail"]
     assert project.query("show tables in {s} like 'resequencer__landing_*'") == []
+
+
+@pytest.mark.long
+def test_times_out_of_range_within_other_values(project: Project) -> None:
+    project.format = "parquet"
+    project.variables = {"columns": {"arrived_at": "meta.at", "body": "_raw"}}
+    largest, good, millis = 2**63 - 1, 1767225600123, pa.timestamp("ms", tz="UTC")
+    meta = pa.struct({"at": millis, "sent at": pa.timestamp("us", tz="UTC")})
+    times = [good, largest, good]
+    columns = {
+        "message_id": ["1", "bad", "2"],
+        "sequence_id": ["s", "bad", "s"],
+        "sequence_number": [1, 1, 2],
+        "meta": pa.array([{"at": at, "sent at": good * 1000} for at in times], meta),
+        "hops": pa.array([[{"at": at}, None] for at in times], pa.list_(meta)),
+        "seen": pa.array([{"a": at} for at in times], pa.map_(pa.string(), millis)),
+    }
+    pq.write_table(pa.table(columns), project.landing / "nested.parquet")
+    project.run(as_of=AFTER)
+    rows = {row["message_id"]: row for row in project.query(VERDICTS)}
+    assert {id: row["outcome"] for id, row in rows.items()} == {
+        "1": "released", "bad": "failure/no_arrival_time", "2": "released",
+    }  # fmt: skip
+    at, read = "2026-01-01T00:00:00.123000Z", json.loads(rows["2"]["body"])
+    assert [read["meta"], read["hops"], read["seen"]] == [
+        {"at": at, "sent at": at},
+        [{"at": at}, None],
+        {"a": at},
+    ]
+    assert json.loads(rows["bad"]["body"])["seen"] == {"a": str(largest)}
 
 
 def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:

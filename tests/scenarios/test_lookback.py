@@ -280,9 +280,12 @@ def test_rows_without_a_cursor_are_told_in_every_run(project: Project) -> None:
     assert set(messages(project)) == {"m-1"}
 
 
-def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Project) -> None:
+@pytest.mark.parametrize("by", [None, pytest.param("sequence_id", marks=pytest.mark.long)])
+def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Project, by: str | None) -> None:
     """Spark holds times beyond the years 1 to 9999; such a row would be new for ever, or a repeat of itself."""
     create(project, "timestamp")
+    if by is not None:
+        project.variables["arrivals_cursor_by"] = by
     insert(project, ("timestamp'2026-01-01 00:00:00'", "m-1", 1, DAY_ONE))
     for micros, name in ((253402300800000000, "after"), (-62135596800000001, "before")):
         insert(project, (f"timestamp_micros({micros})", name, 2, DAY_ONE))

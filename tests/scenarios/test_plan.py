@@ -160,3 +160,10 @@ def test_patterns_are_not_written_out_with_what_is_asked_of_a_ruleset(project: P
     plan = session.sql(asked)._jdf.queryExecution().optimizedPlan().toString()
     session.conf.unset("spark.sql.debug.maxToStringFields")
     assert plan.count(", ^r0)") == 1
+
+    # Nor is the decoder with a condition on what it gives: with unique_ids that took minutes. One on intake reaches the files.
+    asked = f"select body from {project.schema}.stg_resequencer__records where year(arrived_at) = 2026 and intake > 7"
+    nodes = list(tree(planned(asked)))
+    conditions = [node.condition().sql() for node in nodes if node.nodeName() == "Filter"]
+    assert not any("from_json" in condition for condition in conditions)
+    assert "GreaterThan(intake,7)" in nodes[-1].metadata().apply("PushedFilters")

@@ -2,16 +2,31 @@
 
 from __future__ import annotations
 
+import json
+import os
 import random
 import re
+import subprocess
+import sys
 from collections import Counter
-from dataclasses import replace
 from datetime import datetime, timedelta
+from pathlib import Path
 
 import pytest
-from tests.scenarios.hostile import spoilt, spoilt_cells
+from tests.adapter.spark_home import connect_server
+from tests.scenarios.hostile import LARGEST, spoilt, spoilt_cells, with_ten_megabytes
 from tests.scenarios.project import Project
-from tests.scenarios.recipes import FOLDER, Recipe, all_recipes, answer, in_any_order, outcome, prepare, run
+from tests.scenarios.recipes import (
+    FOLDER,
+    Recipe,
+    all_recipes,
+    answer,
+    in_any_order,
+    insert_rows,
+    outcome,
+    prepare,
+    run,
+)
 from tests.scenarios.test_fuzzed_landing import VERDICTS
 
 RECIPES = all_recipes()
@@ -20,43 +35,86 @@ IN_CI = ("debezium-postgres", "edi-x12", "kafka", "mavlink")
 
 
 @pytest.mark.parametrize(
-    "recipe",
+    ("recipe", "size"),
     [
-        pytest.param(recipe, id=recipe.name, marks=() if recipe.name in IN_CI else pytest.mark.long)
-        for recipe in RECIPES
+        *(pytest.param(one, "small", id=one.name) for one in RECIPES if one.name in IN_CI),
+        *(pytest.param(one, "large", id=f"{one.name}-large", marks=pytest.mark.long) for one in RECIPES),
     ],
 )
-def test_a_recipe_gives_what_its_page_says(project: Project, recipe: Recipe) -> None:
+def test_a_recipe_gives_what_its_page_says(project: Project, recipe: Recipe, size: str) -> None:
     prepare(project, recipe)
     run(project, recipe)
     assert in_any_order(outcome(project, list(recipe.rows[0]))) == in_any_order(recipe.rows)
     for query, rows in recipe.queries:
         assert in_any_order(answer(project, query)) == in_any_order(rows)
-    if recipe.format in ("json", "text", "csv"):
-        spoilt_records_stop_nothing(project, recipe)
+    spoilt_records_stop_nothing(project, recipe, size)
 
 
-def spoilt_records_stop_nothing(project: Project, recipe: Recipe) -> None:
+def spoilt_records_stop_nothing(project: Project, recipe: Recipe, size: str) -> None:
     """The recipe's records once more, each spoilt in many ways: every one has a verdict, and those there were stand."""
-    decided = f"select message_id, outcome from ({VERDICTS}) where outcome not like 'pending%'"
+    decided = f"select md5(message_id), outcome from ({VERDICTS}) where outcome not like 'pending%'"
     before = Counter(map(tuple, project.query(decided)))
-    ends, records = records_of(recipe)
-    header = [records.pop(0)] if recipe.format == "csv" else []
-    lines = list(header)
-    for record in records[:3]:
-        lines += spoilt(record) + (spoilt_cells(record) if header else [])
-    for number, text in enumerate(lines if ends is None else [ends.join(lines)]):
-        # Named like the last file, from whose name its time is read.
-        path = project.landing / f"zz-{number}-{[*recipe.files][-1]}"
-        path.write_bytes(text.encode("utf-8", "surrogatepass"))
+    land = insert_spoilt_rows if recipe.format == "table" else land_spoilt_records
+    count = land(project, recipe, size)
     later = datetime.fromisoformat(recipe.as_of) + timedelta(days=1)
-    run(project, replace(recipe, as_of=later.isoformat()))
+    project.run_again(as_of=later.isoformat())
     landed = project.query("select count(*) as n from {s}.resequencer__arrivals where kind <> 'file'")[0]["n"]
-    assert landed > len(records) + len(records[:3])
-    assert len(project.query(VERDICTS)) == landed
+    assert landed >= len(recipe.rows) + count
+    assert len(project.query(f"select outcome from ({VERDICTS})")) == landed
     after = Counter(map(tuple, project.query(decided)))
     assert not before - after
     assert project.query("select 1 from {s}.resequencer__failure where coalesce(detail, '') = ''") == []
+
+
+def variants_of(records: list[str], recipe: Recipe, size: str) -> list[str]:
+    """The first three records, spoilt; `large`: with values of 10 MB, too."""
+    lines = [line for turn, record in enumerate(records[:3]) for line in spoilt(record, turn)]
+    return lines + (with_ten_megabytes(records[0], str(recipe.variables)) if size == "large" else [])
+
+
+def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
+    """Land them as files; how many they are."""
+    ends, records = records_of(recipe)
+    header = [records.pop(0)] if recipe.format == "csv" else []
+    lines = variants_of(records, recipe, size)
+    lines += [line for record in records[:3] if header for line in spoilt_cells(record)]
+    if ends is None and size == "small":
+        lines = lines[::20]  # a file each
+    for number, text in enumerate(lines if ends is None else [ends.join(header + lines)]):
+        # Named like the last file, from whose name its time is read.
+        path = project.landing / f"zz-{number}-{[*recipe.files][-1]}"
+        path.write_bytes(text.encode("utf-8", "surrogatepass"))
+    return len(lines)
+
+
+def insert_spoilt_rows(project: Project, recipe: Recipe, size: str) -> int:
+    """Rows of a topic with one column spoilt, or one field of the value, each at an offset of its own; how many they are."""
+    rows = [json.loads(record) for record in recipe.records]
+    for row in rows:
+        del row["offset"]
+    lines = [line for line in variants_of([*map(json.dumps, rows)], recipe, size) if line.endswith("}")]
+    values = variants_of([row["value"] for row in rows[:3]], recipe, size)
+    lines += [json.dumps(rows[0] | {"value": value}) for value in values]
+    table = project.variables["arrivals_relation"]
+    insert_rows(table, [f'{{"offset": {offset}, {line[1:]}' for offset, line in enumerate(lines, 10_000)])
+    # Bytes that are no text, and the last time that Spark holds.
+    project.query(
+        f"insert into {table} values (x'ff', x'fe00', 'orders', 2, 9998, timestamp'2026-01-05', 0, array(struct('type', x'ff'))),"
+        f" (x'61', x'7b7d', 'orders', 2, 9999, timestamp_micros({LARGEST}), 0, array(null))"
+    )
+    return len(project.query(f"select offset from {table} where offset >= 9998"))
+
+
+@pytest.mark.long
+def test_every_recipe_over_spark_connect(tmp_path: Path) -> None:
+    """The same tests in a process of their own, as a process has one kind of Spark session."""
+    with connect_server(tmp_path, memory="4g") as server:
+        tests = f"{__file__}::test_a_recipe_gives_what_its_page_says"
+        done = subprocess.run(
+            [sys.executable, "-m", "pytest", "-q", "-m", "long", tests],
+            env=os.environ | {"RESEQUENCER_TEST_REMOTE": server.address},
+        )
+    assert done.returncode == 0
 
 
 @pytest.mark.long
