@@ -85,10 +85,10 @@ class Following:
             )  # fmt: skip
 
     def kill(self) -> None:
-        """Kill it and its Java."""
-        assert self.process is not None
-        os.killpg(self.process.pid, signal.SIGKILL)
-        self.process.wait()
+        """Kill it and its Java, unless it has ended."""
+        if self.process is not None and self.process.poll() is None:
+            os.killpg(self.process.pid, signal.SIGKILL)
+            self.process.wait()
 
     @property
     def log(self) -> Path:
@@ -140,8 +140,7 @@ def _started(home: Path) -> Iterator[Following]:
         following.wait(following.runs)
         yield following
     finally:
-        if following.process is not None and following.process.poll() is None:
-            following.kill()
+        following.kill()
 
 
 def follow(lake: Lake, landings: int) -> Measure:

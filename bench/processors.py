@@ -92,7 +92,7 @@ def _hand_on(
     """Land new sessions, and let so many processors work them off; when each message was handed on, in seconds.
 
     Raises:
-        SystemExit: a message was handed on twice, or out of order.
+        SystemExit: a processor has ended, or a message was handed on twice, or out of order.
     """
     assert following.process is not None
     following.landing.count += 1
@@ -117,8 +117,14 @@ def _hand_on(
         "--deliveries-path", str(following.home / "deliveries"), "--", sys.executable, "-c", CONSUMER, str(log),
     ]  # fmt: skip
     processors = [subprocess.Popen(command, cwd=ROOT, env=following.environment) for _ in range(count)]
+
+    def is_done() -> bool:
+        if any(processor.poll() is not None for processor in processors):
+            raise SystemExit("A processor has ended; what it said is above.")
+        return log.read_text().count("\n") >= len(records)
+
     try:
-        following.wait(lambda: log.read_text().count("\n") >= len(records))
+        following.wait(is_done)
     finally:
         for processor in processors:
             processor.terminate()

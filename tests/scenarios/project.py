@@ -29,7 +29,7 @@ OF_A_RUN = {
 }  # fmt: skip
 # Settings of which parsing asks only whether they are there, and in which form: what they hold matters to a run.
 CONTENTS = {
-    "subscriptions", "throughput", "resend", "counter", "deliveries", "actions", "arrivals_relation", "arrivals_cursor",
+    "subscriptions", "throughput", "resend", "deliveries", "actions", "arrivals_relation", "arrivals_cursor",
     "arrivals_cursor_by", "arrivals_lookback",
 }  # fmt: skip
 # What parsing the project gave, by what it asked for; all projects of a process share it.
