@@ -83,6 +83,7 @@ class ProcessProject:
         process = self.start(*arguments, **variables)
         output = process.communicate(timeout=600)[0]
         assert process.returncode == 0, output
+        assert "Failed to set spark." not in output, "warnings of Spark Connect stand between dbt's lines"
 
     def warehouse(self) -> Path:
         """Where the schema's tables of an embedded lake are."""

@@ -9,6 +9,7 @@ import signal
 import socket
 import subprocess
 import sys
+import warnings
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from importlib.resources import files
@@ -68,6 +69,8 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
         if _has_workers_here(parameters):
             # Spark would take the first python3 of the PATH for its workers, without this one's packages.
             os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
+        # dbt-spark asks for Hive before each statement, and a server, which has its catalog, says no.
+        warnings.filterwarnings("ignore", "Failed to set spark.sql.catalogImplementation")
         builder = SparkSession.builder.enableHiveSupport()
         for name, value in _with_logging(parameters).items():
             builder = builder.config(name, value)
