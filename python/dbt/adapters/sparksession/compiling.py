@@ -15,7 +15,7 @@ import dbt.compilation
 from dbt_common.clients.jinja import MacroFuzzEnvironment, NativeSandboxEnvironment, get_environment
 
 # Comments, and the first words of a query: all that decides where its ephemeral models go.
-_HEAD = re.compile(r"(?:\s|--[^\n]*\n)*+with\s+\w+(?=\s)", re.IGNORECASE)
+_HEAD = re.compile(r"(?:\s|--[^\n]*\n)*+with\s+(?!recursive\b)\w+(?=\s)", re.IGNORECASE)
 _TEMPLATES_KEPT = 8192
 _OBJECTS_BETWEEN_COLLECTIONS = 100_000
 
