@@ -39,7 +39,7 @@ java          `dbt run` over ten rows with the profile's Java options beside tho
               runs (java-short), over many beside none (java-long)
 follow        `make follow`: from a file's landing to its messages in released, beside a warm   –          none lost
               `dbt run` in turn; then time and memory of many runs, and kills
-p             four processors on 1,000 sessions, beside the same without order; p-next: from  3,000      none
+p             four processors on 1,000 sessions, beside the same without order; p-next: from  3,000      3
               a session's message to its next beside `make follow`, and alone
 soak          many runs on sequences that never end: seconds and files                        –          none
 

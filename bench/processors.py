@@ -59,7 +59,7 @@ def handing_on(lake: Lake, rounds: int) -> list[Measure]:
     many = f"{PROCESSORS} processors, {SESSIONS:,} sessions of {MESSAGES} messages, acknowledged"
     one = "from a session's message to its next, beside `make follow`"
     return [
-        Measure("p", many, "none waits for another", None, [(own, other) for own, other, _, _ in measured]),
+        Measure("p", many, "none waits for another", 3.0, [(own, other) for own, other, _, _ in measured]),
         Measure("p-next", one, "a processor alone", None, [(own, alone) for _, _, alone, own in measured]),
     ]
 

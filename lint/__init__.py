@@ -2,5 +2,5 @@
 
 import gc
 
-# sqlfluff makes millions of objects for a file; looking through them for garbage took longer than its rules.
+# sqlfluff makes millions of objects for a file; looking through them for garbage took much of its time.
 gc.set_threshold(500_000)

@@ -120,9 +120,9 @@ def spoilt_cells(line: str) -> list[str]:
     return variants
 
 
-def spoilt(line: str, turn: int = 0) -> list[str]:
-    """A record of any format, each time with something wrong: one hostile value in one field, or text that is none."""
-    variants = [
+def broken(line: str) -> list[str]:
+    """A record of any format, each time as text that is none."""
+    return [
         line[: len(line) // 2],
         line + line,
         line.replace('"', ""),
@@ -130,6 +130,11 @@ def spoilt(line: str, turn: int = 0) -> list[str]:
         line + "x" * 100_000,
         XML_BOMB,
     ]
+
+
+def spoilt(line: str, turn: int = 0) -> list[str]:
+    """A record of any format, each time with something wrong: one hostile value in one field, or text that is none."""
+    variants = broken(line)
     for number, (before, after) in enumerate(fields_of(line).values()):
         # Each field gets a third of the values, and another third in each turn.
         variants += [put_between(before, value, after) for value in VALUES[(number + turn) % 3 :: 3]]

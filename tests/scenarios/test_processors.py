@@ -48,7 +48,7 @@ INVENTED = """
     from range({sessions}) as session cross join range({messages}) as n;
     create view {s}.int_resequencer__in_line as
     select ruleset, ruleset as order_group, sequence_id, message_id, sequence_number, release_position, batch_id, 'released' as verdict,
-        1L as attempt, released_at as waiting_since, {waits_for} as waits_for, true as failure_stops, false as is_failed,
+        1L as attempt, released_at as waiting_since, 'deliveries' as waits_for, true as failure_stops, false as is_failed,
         cast(null as string) as outcome
     from {s}.resequencer__released;
     create table {s}.resequencer__leases (
@@ -306,7 +306,6 @@ def fight(
     seconds: float,
     pause: float = 0.15,
     is_invented: bool = False,
-    waits_for: str = "'deliveries'",
     sessions_each: int = 2,
 ) -> Iterator[Fight]:
     landing = folder / "landing"
@@ -321,9 +320,7 @@ def fight(
         if is_invented:
             lake.sql(
                 "create schema fight",
-                *INVENTED.format(s="fight", sessions=sessions, messages=messages, waits_for=waits_for).split(
-                    ";"
-                ),
+                *INVENTED.format(s="fight", sessions=sessions, messages=messages).split(";"),
             )
         else:
             land(project, {f"s{n}": messages for n in range(sessions)}, "all")

@@ -9,12 +9,13 @@ import re
 import subprocess
 import sys
 from collections import Counter
+from dataclasses import replace
 from datetime import datetime, timedelta
 from pathlib import Path
 
 import pytest
 from tests.adapter.spark_home import connect_server
-from tests.scenarios.hostile import LARGEST, spoilt, spoilt_cells, with_ten_megabytes
+from tests.scenarios.hostile import LARGEST, broken, spoilt, spoilt_cells, with_ten_megabytes
 from tests.scenarios.project import Project
 from tests.scenarios.recipes import (
     FOLDER,
@@ -57,10 +58,10 @@ def spoilt_records_stop_nothing(project: Project, recipe: Recipe, size: str) -> 
     land = insert_spoilt_rows if recipe.format == "table" else land_spoilt_records
     count = land(project, recipe, size)
     later = datetime.fromisoformat(recipe.as_of) + timedelta(days=1)
-    project.run_again(as_of=later.isoformat())
+    run(project, replace(recipe, as_of=later.isoformat()))
     landed = project.query("select count(*) as n from {s}.resequencer__arrivals where kind <> 'file'")[0]["n"]
     assert landed >= len(recipe.rows) + count
-    assert len(project.query(f"select outcome from ({VERDICTS})")) == landed
+    assert len(project.query(f"select md5(message_id), md5(body), outcome from ({VERDICTS})")) == landed
     after = Counter(map(tuple, project.query(decided)))
     assert not before - after
     assert project.query("select 1 from {s}.resequencer__failure where coalesce(detail, '') = ''") == []
@@ -79,7 +80,8 @@ def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
     lines = variants_of(records, recipe, size)
     lines += [line for record in records[:3] if header for line in spoilt_cells(record)]
     if ends is None and size == "small":
-        lines = lines[::20]  # a file each
+        # A file each: all that are broken as a whole, and a sample of the others.
+        lines = [line for record in records[:3] for line in broken(record)] + lines[::20]
     for number, text in enumerate(lines if ends is None else [ends.join(header + lines)]):
         # Named like the last file, from whose name its time is read.
         path = project.landing / f"zz-{number}-{[*recipe.files][-1]}"
