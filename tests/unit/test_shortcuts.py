@@ -1,9 +1,18 @@
 """The adapter's shortcuts through dbt's compiler give what dbt gives."""
 
+import tempfile
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+from unittest.mock import patch
+
 import pytest
-from dbt.clients.jinja import get_rendered
+from dbt.clients.jinja import MacroStack, get_rendered
+from dbt.context.macros import MacroNamespaceBuilder
 from dbt.contracts.graph.nodes import InjectedCTE
 
+from dbt.adapters.sparksession import compiling
 from dbt.adapters.sparksession.compiling import dbts_inject_ctes, inject_ctes
 
 CTES = [InjectedCTE(id=name, sql=f" {name} as (select 1)") for name in "xy"]
@@ -29,3 +38,43 @@ def test_ephemeral_models_stand_where_dbt_puts_them(before: str, query: str) -> 
 def test_a_template_that_is_kept_is_rendered_with_what_it_is_given() -> None:
     assert [get_rendered("{{ n }}", {"n": n}) for n in (1, 2)] == ["1", "2"]
     assert get_rendered("{{ n }}", {"n": [1]}, native=True) == [1]
+
+
+def test_the_next_process_finds_templates_compiled(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    in_new_process = compiling._code_of.__wrapped__
+    in_new_process("a key\nof the\nprofile", True)
+    code = in_new_process("select\n{{ n }}\nfrom a", False)
+    (kept,) = tmp_path.glob("*/*.cache")
+    with patch.object(compiling, "_jinjas_compile", side_effect=AssertionError("compiled again")):
+        assert in_new_process("select\n{{ n }}\nfrom a", False) == code
+    assert in_new_process("select\n{{ m }}\nfrom a", False) != code
+    for length in (100, 30, 0):  # as a machine that lost its power leaves it
+        kept.write_bytes(kept.read_bytes()[:length])
+        assert in_new_process("select\n{{ n }}\nfrom a", False) == code
+
+
+@pytest.mark.parametrize("package", ["root", "installed", "without_macros", "dbt"])
+def test_a_model_calls_the_macros_that_dbt_gives_it(package: str) -> None:
+    """A name for each combination of packages that may have it, and one that is a package's, too."""
+    owners = ("root", "installed", "dbt_spark", "dbt")
+    macros = {
+        owner: {
+            name: SimpleNamespace(name=name, package_name=owner)
+            for name in (
+                *(f"m{bits}" for bits in range(16) if bits >> place & 1),
+                *(["installed"] if place else []),
+            )
+        }
+        for place, owner in enumerate(owners)
+    }
+    stack = MacroStack()
+
+    def found(build: Callable[..., Any]) -> dict[str, Any]:
+        builder = MacroNamespaceBuilder("root", package, stack, ["dbt_spark", "dbt"], "the model")
+        return plainly(build(builder, macros, {"this": 1}))
+
+    def plainly(names: Mapping[str, Any]) -> dict[str, Any]:
+        return {name: plainly(one) if isinstance(one, dict) else vars(one) for name, one in names.items()}
+
+    assert found(compiling.build_namespace) == found(compiling.dbts_build_namespace)

@@ -1,4 +1,4 @@
-"""Three shortcuts through dbt's compiler, for a project of many ephemeral models and macros.
+"""Shortcuts through dbt's compiler, for a project of many ephemeral models and macros.
 
 Without them Python takes half of a small run. None changes what a model compiles to
 (docs/decisions/0029-shortcuts-in-dbt.md).
@@ -6,20 +6,35 @@ Without them Python takes half of a small run. None changes what a model compile
 
 import gc
 import re
-from collections.abc import Sequence
-from functools import lru_cache
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property, lru_cache, reduce
+from importlib.metadata import version
+from operator import ior
+from pickle import UnpicklingError
 from types import CodeType
 from typing import Any
+from uuid import uuid4
 
 import dbt.compilation
+from dbt.artifacts.resources import InjectedCTE
+from dbt.clients.jinja import MacroGenerator
+from dbt.context.macros import MacroNamespace, MacroNamespaceBuilder
 from dbt_common.clients.jinja import MacroFuzzEnvironment, NativeSandboxEnvironment, get_environment
+from jinja2 import FileSystemBytecodeCache
 
 # Comments, and the first words of a query: all that decides where its ephemeral models go.
 _HEAD = re.compile(r"(?:\s|--[^\n]*\n)*+with\s+(?!recursive\b)\w+(?=\s)", re.IGNORECASE)
+# Stands for them meanwhile: dbt's parser would make a copy of them all in capitals.
+_PLACE = uuid4().hex
+_HEADS_KEPT = 512
 _TEMPLATES_KEPT = 8192
+_LINES_WORTH_A_FILE = 3
+_COMPILED_BY = f"jinja2 {version('jinja2')} dbt-common {version('dbt-common')}"
 _OBJECTS_BETWEEN_COLLECTIONS = 100_000
 
 dbts_inject_ctes = dbt.compilation.inject_ctes_into_sql
+dbts_build_namespace = MacroNamespaceBuilder.build_namespace
 _jinjas_compile = MacroFuzzEnvironment.compile
 
 
@@ -28,16 +43,60 @@ def take_shortcuts() -> None:
     # dbt makes an object for each macro and model, and Python would look through all it has again and again.
     gc.set_threshold(max(gc.get_threshold()[0], _OBJECTS_BETWEEN_COLLECTIONS))
     dbt.compilation.inject_ctes_into_sql = inject_ctes
+    MacroNamespaceBuilder.build_namespace = build_namespace
     MacroFuzzEnvironment.compile = _compile  # type: ignore[method-assign, assignment]
 
 
 def inject_ctes(sql: str, ctes: Sequence[Any]) -> str:
     """A query with its ephemeral models before it. dbt does it, but need not parse all of the query."""
+    if not ctes:
+        return sql
     head = _HEAD.match(sql)
     # Of several statements dbt keeps the first: so a closing semicolon is its business, too.
-    if head is None or sql.rstrip().endswith(";"):
-        return str(dbts_inject_ctes(sql, ctes))
-    return str(dbts_inject_ctes(head.group(), ctes)) + sql[head.end() :]
+    end = len(sql) if head is None or sql.rstrip().endswith(";") else head.end()
+    return _with_place(sql[:end]).replace(_PLACE, ", ".join(cte.sql for cte in ctes)) + sql[end:]
+
+
+@lru_cache(maxsize=_HEADS_KEPT)
+def _with_place(head: str) -> str:
+    return str(dbts_inject_ctes(head, [InjectedCTE(id="", sql=_PLACE)]))
+
+
+class _Macro(MacroGenerator):  # type: ignore[misc]
+    """A macro as one model calls it, made by one call instead of three: there are a thousand a model."""
+
+    def __init__(self, macro: Any, context: Any, node: Any, stack: Any) -> None:
+        self.macro, self.context, self.node, self.stack = macro, context, node, stack
+
+
+class _Namespace(MacroNamespace):  # type: ignore[misc]
+    """dbt copies each name out of it into the context of a model, and would search five mappings for each."""
+
+    @cached_property
+    def _by_name(self) -> dict[str, Any]:
+        return reduce(ior, reversed(list(self._search_order())), {})
+
+    def __getitem__(self, name: str) -> Any:
+        return self._by_name[name]
+
+
+def build_namespace(builder: Any, macros_by_package: Mapping[str, Mapping[str, Any]], context: Any) -> Any:
+    """The macros that a model can call, as dbt's builder finds them, but a package at a time."""
+    node, stack = builder.node, builder.thread_ctx
+    packages = {
+        package: {name: _Macro(macro, context, node, stack) for name, macro in macros.items()}
+        for package, macros in macros_by_package.items()
+        if macros
+    }
+    of_dbt: dict[str, Any] = {}
+    for package in reversed(builder.internal_package_names_order):
+        of_dbt |= packages.pop(package, {})
+    return _Namespace(
+        global_namespace=packages.get(builder.root_package, {}),
+        local_namespace=packages.get(builder.search_package, {}),
+        global_project_namespace=of_dbt,
+        packages=packages,
+    )
 
 
 def _compile(self: MacroFuzzEnvironment, source: Any, *arguments: Any, **options: Any) -> Any:
@@ -49,4 +108,15 @@ def _compile(self: MacroFuzzEnvironment, source: Any, *arguments: Any, **options
 @lru_cache(maxsize=_TEMPLATES_KEPT)
 def _code_of(source: str, is_native: bool) -> CodeType:
     """A template as Python's code: dbt would compile it to parse a model, and again in every run."""
-    return _jinjas_compile(get_environment(native=is_native), source)
+    environment = get_environment(native=is_native)
+    # Native ones are values of YAML files, the profile's among them: those are not for the disk.
+    if not is_native and len(source.splitlines()) >= _LINES_WORTH_A_FILE:
+        # Jinja's cache, in a temporary folder of this user's. A run does without a full or unsafe one.
+        with suppress(OSError, RuntimeError, ValueError, EOFError, UnpicklingError):
+            cache = FileSystemBytecodeCache()
+            bucket = cache.get_bucket(environment, f"{_COMPILED_BY} {source}", None, source)
+            if bucket.code is None:
+                bucket.code = _jinjas_compile(environment, source)
+                cache.set_bucket(bucket)
+            return bucket.code
+    return _jinjas_compile(environment, source)
