@@ -22,7 +22,20 @@ def squeezed(query: str) -> str:
         # A chain.
         (
             "with a as (select 1 as n), b as (select n from a), c as (select n from b) select * from c",
-            "select * from (select n from (select n from (select 1 as n) as a) as b) as c",
+            "select n from (select n from (select 1 as n) as a) as b",
+        ),
+        # What hands on a step as it is gives way to it; not so with a hint or a condition.
+        (
+            "with a as (select 1 as n), b as (-- no mode\nselect * from a) select b.n from b",
+            "select b.n from (select 1 as n) as b",
+        ),
+        (
+            "with a as (select 1 as n) select /*+ repartition(2) */ * from a",
+            "select /*+ repartition(2) */ * from (select 1 as n) as a",
+        ),
+        (
+            "with a as (select 1 as n) select * from a where n > 1",
+            "select * from (select 1 as n) as a where n > 1",
         ),
         # Read twice, by one step or by two, or by what follows: it stays.
         (
@@ -59,7 +72,7 @@ def squeezed(query: str) -> str:
             "with a as (select 'it\\'s (' as n) select n from a",
             "select n from (select 'it\\'s (' as n) as a",
         ),
-        ("with a as (select 1 as `from a`) select * from a", "select * from (select 1 as `from a`) as a"),
+        ("with a as (select 1 as `from a`) select * from a", "select 1 as `from a`"),
         (
             "with a as (select 1 as n /* from a ( */) select n from a /* join a */",
             "select n from (select 1 as n /* from a ( */) as a /* join a */",
@@ -134,9 +147,9 @@ def test_a_step_of_several_readers_is_computed_once_if_it_says_so() -> None:
     steps = f"with a as (select 1 as n), b as ({ONCE}select n from a), c as (select n from b union all select n from b)"
     views, rest = computed_once(f"{steps} select * from c")
     assert [(name, squeezed(query)) for name, query in views] == [
-        ("b", "select * from (-- computed once select n from (select 1 as n) as a) as b")
+        ("b", "-- computed once select n from (select 1 as n) as a")
     ]
-    assert squeezed(rest) == "select * from (select n from b union all select n from b) as c"
+    assert squeezed(rest) == "select n from b union all select n from b"
 
 
 def test_a_step_that_reads_such_a_step_reads_its_view() -> None:
@@ -217,4 +230,4 @@ def test_a_long_chain_in_parts_gives_the_same(spark: SparkSession) -> None:
 
 def test_a_backslash_ends_nothing_in_a_raw_text() -> None:
     nested = nest_steps(r"with a as (select split_part(p, r'\', 1), 'x') select * from a")
-    assert squeezed(nested) == r"select * from (select split_part(p, r'\', 1), 'x') as a"
+    assert squeezed(nested) == r"select split_part(p, r'\', 1), 'x'"

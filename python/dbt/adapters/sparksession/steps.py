@@ -31,6 +31,8 @@ _FIRST = re.compile(r"\s*with\s+(\w+)\s+as\s*\(", re.IGNORECASE)
 _NEXT = re.compile(r"\s*,\s*(\w+)\s+as\s*\(", re.IGNORECASE)
 # Where a relation is read, with the alias it has there.
 _READ = re.compile(r"(?<![\w.])((?:from|join)\s+)(\w+)\b(?!\s*[.(])(\s+as\s+\w+)?", re.IGNORECASE)
+_BLANK = r"(?:\s|--[^\n]*)*+"
+_PASSES_ON = re.compile(rf"{_BLANK}select\s+\*\s+from\s+(\w+){_BLANK}", re.IGNORECASE)
 
 _ONCE = re.compile(r"^\s*-- computed once\b", re.MULTILINE)
 PLANNED = re.compile(r"^\s*-- planned once\b", re.MULTILINE)
@@ -117,9 +119,16 @@ def _nested(steps: list[tuple[str, str]], rest: str) -> str:
         if readings[name] > 1:
             kept.append((name, _put(written, body)))
         elif readings[name]:
-            written[name.lower()] = _put(written, body)
-    rest = _put(written, rest)
-    return _join(kept, rest) if kept else rest.lstrip()
+            written[name.lower()] = _passed_on(written, body) or _put(written, body)
+    if kept:
+        return _join(kept, _put(written, rest))
+    return (_passed_on(written, rest) or _put(written, rest)).lstrip()
+
+
+def _passed_on(written: dict[str, str], query: str) -> str | None:
+    """The step that a query hands on as it is (`select * from final`): Spark would resolve it anew."""
+    found = _PASSES_ON.fullmatch(query)
+    return written.get(found.group(1).lower()) if found else None
 
 
 def _readings(texts: list[tuple[str, str]]) -> Counter[str]:
