@@ -5,7 +5,7 @@
     -#}
     {#- Fields that differ only in case are two; without this Spark would refuse the file. It shortens long types. -#}
     {%- do set_for_now('spark.sql.caseSensitive', 'true') -%}
-    {%- do run_query('set spark.sql.debug.maxToStringFields = 1000000') -%}
+    {%- do set_for_now('spark.sql.debug.maxToStringFields', '1000000') -%}
     {%- set view = landing_view(landing.format, landing, files) -%}
     {%- set fields, nested, deep = {}, [], [] -%}
     {%- for column in (view or {}).get('columns', []) if column[0] | lower in wanted | map('lower') | list -%}
@@ -16,7 +16,7 @@
         {%- do run_query('create or replace temporary view resequencer_fields as select ' ~ nested | join(', ') ~ ' from ' ~ view.name) -%}
         {%- for column in described_columns('resequencer_fields') -%}{%- do fields.update({column.name: type_as_ddl(column.type, deepest_type())}) -%}{%- endfor -%}
     {%- endif -%}
-    {%- do run_query('reset spark.sql.debug.maxToStringFields') -%}
+    {%- do put_back('spark.sql.debug.maxToStringFields') -%}
     {%- do put_back('spark.sql.caseSensitive') -%}
     {%- do return(none if view is none or (deep and landing.format == 'json') else fields) -%}
 {%- endmacro %}

@@ -17,7 +17,7 @@
         {%- do return(files) -%}
     {%- endif -%}
     {#- Types of very many fields would be shortened, and so be the same. -#}
-    {%- do run_query('set spark.sql.debug.maxToStringFields = 1000000') -%}
+    {%- do set_for_now('spark.sql.debug.maxToStringFields', '1000000') -%}
     {%- for file in unreadable_files(landing, suspects) -%}
         {%- set out_of_range = times_out_of_range(landing, file) if landing.format == 'parquet' else none -%}
         {%- if out_of_range is not none -%}
@@ -27,6 +27,6 @@
             {%- do exceptions.warn(landing.setting ~ ': ' ~ file.path ~ ' cannot be read to its end. What can be read of it is; the file is a row of ' ~ ('resequencer__failure' if landing.setting == 'resequencer__landing' else 'resequencer__rejected_inputs') ~ '.') -%}
         {%- endif -%}
     {%- endfor -%}
-    {%- do run_query('reset spark.sql.debug.maxToStringFields') -%}
+    {%- do put_back('spark.sql.debug.maxToStringFields') -%}
     {%- do return(files) -%}
 {%- endmacro %}

@@ -133,6 +133,26 @@ macros:
       - name: ledger
         type: optional[relation]
         description: "The ledger, or none."
+  - name: has_session
+    docs: {show: false}
+    description: "Whether the adapter reads and sets the settings of the Spark session itself, without a statement."
+  - name: session_setting
+    docs: {show: false}
+    description: "The value of a setting of the Spark session as text, or none."
+    arguments:
+      - name: name
+        type: string
+        description: "Name of the setting."
+  - name: set_in_session
+    docs: {show: false}
+    description: "Sets a setting of the Spark session."
+    arguments:
+      - name: name
+        type: string
+        description: "Name of the setting."
+      - name: value
+        type: string
+        description: "Its value; none takes it away."
   - name: put_back
     docs: {show: false}
     description: "Gives a setting of the Spark session that set_for_now has set the value that it had in this session; without one, that of Spark."

@@ -1,7 +1,8 @@
 """The adapter: dbt-spark, and Python models run in its session."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from multiprocessing.context import SpawnContext
 from threading import local
 from typing import Any, NoReturn
@@ -16,7 +17,7 @@ from dbt_common.exceptions import DbtRuntimeError
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager
 from dbt.adapters.sparksession.errors import ConfigurationError
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
-from dbt.adapters.sparksession.session import compute_once, forget
+from dbt.adapters.sparksession.session import compute_once, forget, session_settings
 from dbt.adapters.sparksession.steps import computed_once, nest_steps
 
 logger = AdapterLogger("Sparksession")
@@ -101,20 +102,17 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         Raises:
             DbtRuntimeError: with Spark's message.
         """
-        views, rest = computed_once(query, in_parts=not self._is_over_thrift())
+        views, rest = computed_once(query, in_parts=not self.is_over_thrift())
         # Of a model that writes several batches, the one before has been written.
         self._forget(self._model.views)
         self._model.views = []
         for name, step in views:
             logger.debug(f"Computed once, for all that read {name}:\n{step}")
-            if self._is_over_thrift():
+            if self.is_over_thrift():
                 self._compute_over_thrift(schema, name, step)
             else:
                 # Much of it Spark computes at once, to see how to go on.
-                with (
-                    self.connections.exception_handler(step),
-                    self.connections.get_thread_connection().handle.at_work(),
-                ):
+                with self._at_work(step):
                     compute_once(name, step)
             self._model.views.append(name)
         return rest
@@ -126,7 +124,32 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         self.execute(f"create table {table} using parquet as {step}")
         self.execute(f"create or replace temporary view {name} as select * from {table}")
 
-    def _is_over_thrift(self) -> bool:
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def session_setting(self, name: str) -> str | None:
+        """What a setting of the session has been set to, if to anything; not over Thrift."""
+        with self._at_work(f"set {name}"):
+            value: str | None = session_settings().get(name, None)
+            return value
+
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def set_in_session(self, name: str, value: str | None) -> None:
+        """Sets a setting of the session, or with None takes its value away; not over Thrift."""
+        with self._at_work(f"set {name} = {value}"):
+            if value is None:
+                session_settings().unset(name)
+            else:
+                session_settings().set(name, value)
+
+    @contextmanager
+    def _at_work(self, what: str) -> Iterator[None]:
+        """Within it the session stands, is interrupted and fails as in a statement."""
+        connections = self.connections
+        with connections.exception_handler(what), connections.get_thread_connection().handle.at_work():
+            yield
+
+    @available  # type: ignore[untyped-decorator]
+    def is_over_thrift(self) -> bool:
+        """Whether statements go to a Thrift server, so that this process has no session."""
         method: Any = self.config.credentials.method
         return bool(method == SparkConnectionMethod.THRIFT)
 
@@ -156,7 +179,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         self._clean_up(str(temporary), lambda: self.execute(f"drop table if exists {temporary}"))
 
     def _forget(self, views: list[str]) -> None:
-        if not self._is_over_thrift():
+        if not self.is_over_thrift():
             forget(views)
             return
         for view in views:

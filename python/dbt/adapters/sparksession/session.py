@@ -25,6 +25,7 @@ from dbt_common.exceptions import DbtRuntimeError
 from pyspark import SparkContext
 from pyspark.sql import DataFrame, SparkSession
 from pyspark.sql.classic.dataframe import DataFrame as ClassicDataFrame
+from pyspark.sql.conf import RuntimeConfig
 
 from dbt.adapters.sparksession.errors import lake_in_use, server_unreachable
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
@@ -68,7 +69,9 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
         _clear_scratch(parameters)
         if _has_workers_here(parameters):
             # Spark would take the first python3 of the PATH for its workers, without this one's packages.
-            os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
+            python = os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
+            if python == sys.executable and "spark.remote" not in parameters:
+                parameters = {"spark.python.daemon.module": f"{_PACKAGE}.worker_daemon", **parameters}
         # dbt-spark asks for Hive before each statement, and a server, which has its catalog, says no.
         warnings.filterwarnings("ignore", "Failed to set spark.sql.catalogImplementation")
         builder = SparkSession.builder.enableHiveSupport()
@@ -242,6 +245,12 @@ def _settings_for_tasks() -> Iterator[None]:
     finally:
         for name, old in before.items():
             context.setLocalProperty(name, old)
+
+
+def session_settings() -> RuntimeConfig:
+    """The settings of the session."""
+    assert _session is not None
+    return _session.conf
 
 
 def forget(names: list[str]) -> None:
