@@ -20,7 +20,7 @@ from typing import Any, cast
 
 from sqlfluff.core import FluffConfig, Linter
 
-from lint.sources import RECURSION
+from lint.sources import RECURSION, share_depths
 from lint.variables import variable_sets
 from resequencer.docs_job import without_injected
 
@@ -149,7 +149,7 @@ def compiled_files(folder: Path) -> list[Path]:
     return sorted(path for path in folder.rglob("*.sql") if path.is_file() and not DBTS_OWN.match(path.name))
 
 
-def lint_files(paths: Sequence[Path], processes: int = 2) -> Iterator[Finding]:
+def lint_files(paths: Sequence[Path]) -> Iterator[Finding]:
     """Lint compiled files; what sqlfluff finds, file by file."""
     config = FluffConfig.from_root(
         extra_config_path=str(ROOT / ".sqlfluff"),
@@ -157,8 +157,8 @@ def lint_files(paths: Sequence[Path], processes: int = 2) -> Iterator[Finding]:
         overrides={"templater": "raw", "exclude_rules": ",".join(LEFT_OUT)},
     )
     # target/ is in .sqlfluffignore, for the models' own lint.
-    sys.setrecursionlimit(RECURSION)  # processes that are forked have it, too
-    result = Linter(config).lint_paths(tuple(map(str, paths)), ignore_files=False, processes=processes)
+    sys.setrecursionlimit(RECURSION)
+    result = Linter(config).lint_paths(tuple(map(str, paths)), ignore_files=False)
     for record in result.as_records():
         for violation in record["violations"]:
             yield Finding(
@@ -234,4 +234,5 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 if __name__ == "__main__":
+    share_depths()
     raise SystemExit(main())
