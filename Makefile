@@ -33,8 +33,10 @@ $(READY): requirements.txt pyproject.toml
 		echo "Setting up $(VENV) with $$("$$found" --version); the first time this takes a few minutes ..."; \
 		"$$found" -m venv $(VENV); \
 	fi
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements.txt
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile --require-hashes -r requirements.txt
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation -e .
+	@# pip would compile on one core, and the libraries' own tests, too. What does not compile it passes over as well.
+	@$(BIN)/python -W ignore -m compileall -qq -j 0 -x '/site-packages/.*/tests/' $(VENV)/lib || true
 	@touch $@
 
 run: setup ## Put the bundled sample in order, with a summary at the end.
@@ -69,7 +71,7 @@ lint: setup ## Check form and types of SQL and Python.
 
 # SQL is linted as dbt compiles it, which may ask the lake: an empty one, so that a run is never in the way.
 lint-sources: setup
-	RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint --processes 2 models tests
+	RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint models tests
 
 lint-rest: setup
 	$(BIN)/ruff check
@@ -81,13 +83,12 @@ lint-rest: setup
 # Tests start Java some thirty times. The build notes which classes it loads; out of an archive of them a start takes a third less.
 CLASSES := $(abspath $(VENV))/spark-classes
 LARGE_PAGES := -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
-# The queries of unit tests are about a few rows each: compiling them takes longer than it saves.
-FEW_ROWS := -Dspark.sql.codegen.wholeStage=false -Dspark.sql.codegen.factoryMode=NO_CODEGEN -Dspark.buffer.pageSize=1m
 
 build: setup
 	@home=$$(mktemp -d) && trap 'rm -rf "$$home"' EXIT && echo "dbt build, on a new lake in $$home" && \
-		SPARK_SUBMIT_OPTS='$(LARGE_PAGES) $(FEW_ROWS) "-XX:DumpLoadedClassList=$(CLASSES).txt"' RESEQUENCER_SHUFFLE_PARTITIONS=2 \
-		RESEQUENCER_HOME="$$home" $(BIN)/dbt build --target-path target/build
+		SPARK_SUBMIT_OPTS='"-XX:DumpLoadedClassList=$(CLASSES).txt"' RESEQUENCER_SHUFFLE_PARTITIONS=2 \
+		RESEQUENCER_JAVA_OPTIONS="$$($(BIN)/python -m tests.java)" RESEQUENCER_DRIVER_MEMORY=6g \
+		RESEQUENCER_HOME="$$home" $(BIN)/dbt build --log-level-file none --target-path target/build
 
 # Java passes over an archive that is not there, or is of other jars.
 classes: build

@@ -13,32 +13,19 @@ import pytest
 from dbt.adapters.factory import FACTORY
 from dbt.cli.main import dbtRunner
 from pyspark import SparkContext
+from tests.java import LONG_LIFE
 from tests.remembering import remember_what_texts_give
-from tests.scenarios.process import FEW_ROWS
-from tests.scenarios.project import Project, spark_settings
+from tests.scenarios.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, spark_settings
 
 _numbers = itertools.count(1)
 remember_what_texts_give()
 
-# Most of a small run is planning, by code that is wide and runs seldom: for its first many minutes Java compiles
-# for longer than what it compiles saves. So what it puts into one method is kept small, and what costs it most is left out; that takes a
-# quarter of a run's time, and more of the first runs'.
-COMPILES_LITTLE = (
-    "-XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600"
-    " -XX:C1MaxInlineLevel=4 -XX:C1MaxInlineSize=20"
-    " -XX:-UseLoopPredicate -XX:-PartialPeelLoop -XX:-UseSuperWord -XX:LoopUnrollLimit=4"
-    " -XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200 -XX:Tier4CompileThreshold=30000"
-    " -XX:Tier4BackEdgeThreshold=80000"
-)
-# The queries, each of them another and over a few rows, are best not compiled at all, where `compiled_queries` does not ask
-# for it. Over a few rows there is nothing to adapt to, either: each part of a query that is planned once more when another
-# has run costs a tenth of a run. Large pages of memory, where the system has them, save a twentieth of Java's time.
-JAVA_OPTIONS = (
-    f"-XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -Xmn1g -Xms2g -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
-    f" {FEW_ROWS} -Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false"
-)
 # One test after the other in one process needs more than a run. Tests that start a process give it what the profile does.
-DRIVER_MEMORY = "4g"
+DRIVER_MEMORY = "6g"
+UNUSED_BY_TESTS = (
+    r"^(yarn|dfs|ha|ipc|ftp|fs\.(s3a|azure|viewfs|ftp)|hadoop\.(http|registry|ssl|zk|security\.(kms|group\.mapping\.ldap))"
+    r"|mapreduce\.(jobhistory|shuffle|reduce|map|client))\."
+)
 
 # What starts Sparks of its own comes first and what takes seconds last: so both workers have something to do to the end.
 ORDER = ("adapter", "scenarios", "browser", "oracle", "advice", "structure", "unit")
@@ -51,16 +38,18 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 @pytest.fixture(scope="session")
-def lake(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+def lake(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Iterator[Path]:
     """Home of a lake in a temporary folder; the environment points dbt to it."""
     home = tmp_path_factory.mktemp("lake")
     os.environ["RESEQUENCER_HOME"] = str(home)
     os.environ["RESEQUENCER_TARGET"] = "embedded"
+    of_worker = tmp_path_factory.getbasetemp()
+    os.environ[PARSED_FOLDER] = str(of_worker if worker_id == "master" else of_worker.parent)
     # A test has started a server, and this process to run others over it.
     if remote := os.environ.get("RESEQUENCER_TEST_REMOTE"):
         os.environ.update(RESEQUENCER_TARGET="connect", RESEQUENCER_SPARK_REMOTE=remote)
     os.environ.setdefault("RESEQUENCER_SHUFFLE_PARTITIONS", "2")
-    os.environ["RESEQUENCER_JAVA_OPTIONS"] = JAVA_OPTIONS
+    os.environ["RESEQUENCER_JAVA_OPTIONS"] = LONG_LIFE
     os.environ["RESEQUENCER_DRIVER_MEMORY"] = DRIVER_MEMORY
     root = Path(__file__).resolve().parents[1]
     previous = Path.cwd()
@@ -81,6 +70,7 @@ def new_project(lake: Path, tmp_path: Path) -> Iterator[Callable[[], Project]]:
 
     yield make
     forget_tables()
+    forget_unused_settings()
 
 
 def forget_tables() -> None:
@@ -91,10 +81,25 @@ def forget_tables() -> None:
         jvm.org.apache.spark.sql.delta.DeltaLog.clearCache()
 
 
+def forget_unused_settings() -> None:
+    """Each scan and write sends its tasks Hadoop's thousand settings, packed one by one; most are of services that no test has."""
+    context = SparkContext._active_spark_context
+    if context is not None:
+        settings = context._jsc.hadoopConfiguration()
+        for name in settings.getValByRegex(UNUSED_BY_TESTS):
+            settings.unset(name)
+
+
 @pytest.fixture
 def project(new_project: Callable[[], Project]) -> Project:
     """One project."""
     return new_project()
+
+
+@pytest.fixture
+def verdicts_only(project: Project) -> None:
+    """Of the views over the ledger this test's project makes only those that say what became of each record."""
+    project.leaves_out += ABOUT_SEQUENCES
 
 
 @pytest.fixture

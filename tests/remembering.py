@@ -8,10 +8,12 @@ from __future__ import annotations
 from typing import Any
 
 from dbt_common.clients.jinja import MacroFuzzEnvironment
+from dbt_common.tests import enable_test_caching
 
 
 def remember_what_texts_give() -> None:
     """From now on, in this process."""
+    enable_test_caching()  # as for dbt's own tests: the blocks of a file, and what a macro calls
     parse = MacroFuzzEnvironment._parse
     trees: dict[Any, Any] = {}
 

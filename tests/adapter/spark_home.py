@@ -28,7 +28,7 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.driver.extraJavaOptions": (
             # Short queries on few cores: compiling less is faster. With room for what is compiled Java looks for none.
             "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=512m"
-            " -Xss64m"  # statements nest deep
+            " -Xms1g -Xmn400m -Xss64m"  # statements nest deep
             f" -Dderby.stream.error.file={home}/derby.log -Dlog4j2.configurationFile={_LOGGING}"
         ),
         "spark.hadoop.javax.jdo.option.ConnectionURL": metastore,
@@ -41,7 +41,9 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.sql.codegen.wholeStage": "false",
         "spark.sql.codegen.factoryMode": "NO_CODEGEN",
         "spark.sql.adaptive.enabled": "false",
+        "spark.buffer.pageSize": "1m",
         "spark.ui.enabled": "false",
+        "spark.sql.ui.explainMode": "simple",
         "spark.ui.showConsoleProgress": "false",
     }
 

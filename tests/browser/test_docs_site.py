@@ -6,15 +6,17 @@ import json
 import os
 import re
 import subprocess
-import sys
 from collections.abc import Iterator
+from contextlib import redirect_stdout
+from io import StringIO
 from pathlib import Path
+from unittest.mock import patch
 from urllib.parse import quote
 
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
-from resequencer.docs_job import INTRODUCTION_ENDS, STEP
+from resequencer.docs_job import INTRODUCTION_ENDS, STEP, main
 from resequencer.environment import BROWSER_VARIABLE, browser_command
 
 PROJECT = Path(__file__).parents[2]
@@ -104,20 +106,13 @@ PAINTED_NODES = """
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The site as one file, made from the project on a lake of its own."""
-    directory = tmp_path_factory.mktemp("docs")
-    target = directory / "target"
-    done = subprocess.run(
-        [sys.executable, "-m", "resequencer.docs_job", "--target-path", str(target)],
-        cwd=PROJECT,
-        env={**os.environ, "RESEQUENCER_HOME": str(directory / "lake")},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert "not the one expected" not in done.stdout
+def site(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The site as one file, made from the project on an empty schema."""
+    target = tmp_path_factory.mktemp("docs") / "target"
+    with patch.dict(os.environ, RESEQUENCER_SCHEMA="resequencer"), redirect_stdout(StringIO()) as printed:
+        code = main(["--target-path", str(target)])
+    assert code == 0, printed.getvalue()
+    assert "not the one expected" not in printed.getvalue()
     return target / "static_index.html"
 
 

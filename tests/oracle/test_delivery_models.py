@@ -510,7 +510,7 @@ def spark() -> SparkSession:
         .config("spark.sql.shuffle.partitions", "2")
         .config("spark.sql.session.timeZone", "UTC")
         .config("spark.sql.ansi.enabled", "false")
-        # As in the other tests (conftest.py): plans over so few rows are best not compiled.
+        # As in the other tests (java.py): plans over so few rows are best not compiled.
         .config("spark.sql.codegen.wholeStage", "false")
         .config("spark.sql.codegen.factoryMode", "NO_CODEGEN")
         .config("spark.driver.memory", "2g")

@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pyspark
 from tests.adapter.spark_home import free_port, listens
+from tests.java import COMPILES_ONCE
 
 _SECONDS = 300
 # Python as it is, with the libraries beside it but without what is only linked there, such as this project.
@@ -47,6 +48,8 @@ def standalone_cluster(home: Path, workers: int) -> Iterator[Cluster]:
     environment = _without_ours(
         {"SPARK_HOME": str(spark_home), "SPARK_LOCAL_IP": "127.0.0.1", "PATH": f"{python.parent}:{os.environ['PATH']}"}
     )  # fmt: skip
+    # For master, workers and executors, which would each compile for longer than they work.
+    environment["JAVA_TOOL_OPTIONS"] = f"{COMPILES_ONCE} {os.environ.get('SPARK_SUBMIT_OPTS', '')}"
     port = free_port()
     address = f"spark://127.0.0.1:{port}"
 

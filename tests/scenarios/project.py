@@ -10,12 +10,14 @@ import shutil
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
 from dbt.cli.main import dbtRunner, dbtRunnerResult
 from dbt.contracts.graph.manifest import Manifest
 from dbt.contracts.graph.nodes import SqlNode
+from dbt.parser.manifest import extended_mashumuro_decoder
 from pyspark.sql import Row, SparkSession
 
 from resequencer.follow import forget_compiled
@@ -34,10 +36,16 @@ CONTENTS = {
 }  # fmt: skip
 # What parsing the project gave, by what it asked for; all projects of a process share it.
 _parsed: dict[str, Manifest] = {}
+# The variable that names where pytest's workers leave it for one another.
+PARSED_FOLDER = "RESEQUENCER_TEST_PARSED"
 # The schema that each of them is for now.
 _schemas: dict[int, str] = {}
 # Views that only tests about them look at: making them is most of a short run.
 LEFT_OUT = ("path:models/flow", "path:models/delivery", "resequencer__session_history")
+ABOUT_SEQUENCES = (
+    "path:models/sequences", "path:models/processors", "resequencer__handover", "resequencer__acknowledgeable", "resequencer__ruleset_status",
+    "resequencer__forwarded",
+)  # fmt: skip
 INLINE_QUERY = "sql_operation.resequencer.inline_query"
 
 
@@ -85,17 +93,33 @@ class Project:
         if not self._is_parsed_with(settings):
             asked = f"{self.root} {asked_by_parsing(settings)}"
             if asked not in _parsed:
-                parsed = self._dbt(None, "parse", settings)
+                parsed = self._parse(asked, settings)
                 if not parsed.success:
                     return parsed
-                assert isinstance(parsed.result, Manifest)
                 _parsed[asked] = parsed.result
-                _schemas[id(parsed.result)] = self.schema
             self.manifest, self.parsed_with = _parsed[asked], without_clock(settings)
         assert self.manifest is not None
         self.manifest.nodes.pop(INLINE_QUERY, None)  # dbt leaves it there, and then takes no second one
         put_into_schema(self.manifest, self.schema)
         return self._dbt(self.manifest, command, settings, *arguments)
+
+    def _parse(self, asked: str, settings: dict[str, Any]) -> dbtRunnerResult:
+        """Parse the project, unless another worker has done so."""
+        shared = Path(os.environ[PARSED_FOLDER]) / sha256(asked.encode()).hexdigest()
+        if shared.exists():
+            schema, _, packed = shared.read_bytes().partition(b"\n")
+            manifest = Manifest.from_msgpack(packed, decoder=extended_mashumuro_decoder)
+            manifest.build_flat_graph()
+            _schemas[id(manifest)] = schema.decode()
+            return dbtRunnerResult(success=True, result=manifest)
+        parsed = self._dbt(None, "parse", settings)
+        if parsed.success:
+            _schemas[id(parsed.result)] = self.schema
+            packed = (self.landing.parent / "target" / "partial_parse.msgpack").read_bytes()
+            unfinished = shared.with_suffix(f".{os.getpid()}")
+            unfinished.write_bytes(f"{self.schema}\n".encode() + packed)
+            unfinished.replace(shared)
+        return parsed
 
     def _settings(self, variables: dict[str, Any]) -> dict[str, Any]:
         landing = {"format": self.format, "path": str(self.landing)}
@@ -112,7 +136,7 @@ class Project:
         if manifest is not None:
             forget_compiled(manifest)
         return dbtRunner(manifest=manifest, callbacks=self.callbacks).invoke(
-            ["--quiet" if self.quiet else "--no-quiet", "--no-write-json", "--log-level-file", "warn", command, "--project-dir", str(self.root), "--profiles-dir", str(self.profiles),
+            ["--quiet" if self.quiet else "--no-quiet", "--no-write-json", "--log-level-file", "none", command, "--project-dir", str(self.root), "--profiles-dir", str(self.profiles),
              "--target-path", str(self.landing.parent / "target"), "--vars", json.dumps(dbt_vars), *arguments]
         )  # fmt: skip
 

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.scenarios.project import ROOT, Project
+from tests.scenarios.project import Project
 
 FOLDER = Path(__file__).resolve().parents[1] / "cases"
 PREFIX = "resequencer__"
@@ -32,12 +32,7 @@ OUTLETS = {
     "nohit": "cast(null as timestamp)",
     "pending": "cast(null as timestamp)",
 }
-# What `Project` leaves out unless it is asked for.
-LEFT_OUT_VIEWS = [
-    path.stem
-    for folder in ("flow", "delivery", "sequences")
-    for path in (ROOT / "models" / folder).glob("resequencer__*.sql")
-]
+REF = re.compile(r"\{\{ ref\('(\w+)'\) \}\}")
 
 
 def read_case(name: str) -> dict[str, Any]:
@@ -148,7 +143,7 @@ def shortest(time: str) -> str:
 
 def rows(project: Project, sql: str) -> list[dict[str, Any]]:
     """Rows of a query that names models by ref(), in any order."""
-    query = re.sub(r"\{\{ ref\('(\w+)'\) \}\}", r"{s}.\1", sql)
+    query = REF.sub(r"{s}.\1", sql)
     return sorted(
         (row.asDict() for row in project.query(query)),
         key=lambda row: json.dumps(row, sort_keys=True, default=int),
@@ -175,7 +170,7 @@ def differing_times(project: Project, expect: dict[str, Any]) -> dict[str, Any]:
             found[row["message_id"]] = None if row["arrived_at"] is None else utc(row["arrived_at"])
     return {
         message: (wanted, found[message])
-        for message, wanted in expect.get("times", {}).items()
+        for message, wanted in expect["times"].items()
         if found[message] != wanted and (found[message] is not None or message in expect["read"])
     }
 
@@ -186,13 +181,14 @@ def test_cases_come_out_as_they_should(project: Project, names: list[str]) -> No
     case = as_one(cases)
     prepare(project, case)
     asked = json.dumps([one["expect"].get("queries") for one in cases])
-    if any(view in asked for view in LEFT_OUT_VIEWS):
-        project.leaves_out = []
+    read = {f"+{model}" for model in (*REF.findall(asked), *(PREFIX + outlet for outlet in OUTLETS))}
     for number, run in enumerate(case["runs"], start=1):
         land(project, run, number)
         begins = number == 1 or "arrivals_relation" in project.variables
-        run_once = project.run if begins else project.run_again
-        run_once(as_of=run["as_of"])
+        if begins:
+            project.run("--select", *sorted(read), as_of=run["as_of"])
+        else:
+            project.run_again(as_of=run["as_of"])
     found = verdicts(project)
     wrong: dict[str, tuple[Any, Any]] = {}
     for expect in (case["expect"] for case in cases):
@@ -207,6 +203,8 @@ def test_cases_come_out_as_they_should(project: Project, names: list[str]) -> No
             answer = rows(project, query["sql"])
             if answer != wanted:
                 wrong[query["sql"]] = (wanted, answer)
-        wrong |= differing_order(project, expect.get("order", {}))
-        wrong |= differing_times(project, expect)
+        if "order" in expect:
+            wrong |= differing_order(project, expect["order"])
+        if "times" in expect:
+            wrong |= differing_times(project, expect)
     assert not wrong, json.dumps(wrong, indent=1, default=str)

@@ -7,7 +7,7 @@ from typing import Any
 
 from pyspark.sql import SparkSession
 from tests.scenarios.cluster import standalone_cluster, stop, wait_until
-from tests.scenarios.process import FEW_ROWS, JAVA_OPTIONS, ProcessProject
+from tests.scenarios.process import ProcessProject
 from tests.scenarios.project import Project
 from tests.scenarios.tables import stored_differences
 
@@ -35,13 +35,13 @@ def test_a_cluster_gives_what_an_embedded_spark_gives_though_a_worker_is_killed(
     ]
     project.land("part-1.json", records)
     settings: dict[str, Any] = {"rulesets": RULESETS, "as_of": "2026-01-01T02:00:00Z"}
-    project.run(**settings)
+    project.run("--select", "+resequencer__ledger", **settings)
 
     with standalone_cluster(tmp_path / "cluster", workers=2) as cluster:
         lake = ProcessProject.in_lake(
             tmp_path / "lake", project.landing,
             RESEQUENCER_TARGET="cluster", RESEQUENCER_SPARK_MASTER=cluster.address, SPARK_LOCAL_IP="127.0.0.1",
-            RESEQUENCER_EXECUTOR_MEMORY="1g", RESEQUENCER_JAVA_OPTIONS=f"{JAVA_OPTIONS} {FEW_ROWS}",
+            RESEQUENCER_EXECUTOR_MEMORY="1g",
         )  # fmt: skip
         run = lake.start("--exclude", *project.leaves_out, advice=True, python_models=True, **settings)
         # What several steps of the ledger read has been written, and they read it.

@@ -52,6 +52,7 @@ def test_small_batches_are_interpreted(
 
 
 @pytest.mark.usefixtures("session_compiles")
+@pytest.mark.usefixtures("verdicts_only")
 def test_after_a_run_the_session_is_as_before(project: Project, tmp_path: Path) -> None:
     conf = SparkSession.active().conf
     optimizer = {"excludedRules": EXCLUDED, "nestedSchemaPruning.enabled": "true"}

@@ -135,6 +135,7 @@ class Model:
         *(pytest.param(by, 8, seed, marks=pytest.mark.long) for by in ("partition", ["sequence_id", "partition"]) for seed in (2, 3)),
     ],
 )  # fmt: skip
+@pytest.mark.usefixtures("verdicts_only")
 def test_rows_at_below_and_above_the_cursor_are_read_as_they_should(
     project: Project, by: str | list[str], runs: int, seed: int
 ) -> None:
@@ -285,6 +286,7 @@ def test_rows_that_have_changed_are_not_read_twice(project: Project) -> None:
         project.run_again(as_of=AFTER)
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
     create(project, COLUMNS + ", weights map<int, string>, other float")
     insert_one = "insert into {s}.events (partition, offset, message_id) values (0, 1, 'a')"

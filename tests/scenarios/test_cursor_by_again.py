@@ -11,6 +11,7 @@ from tests.scenarios.project import Project
 from tests.scenarios.test_cursor_by import AFTER, change_a_row, create, insert, missed, read, row
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_a_partition_that_is_new_beside_one_that_is_known(project: Project) -> None:
     create(project)
     insert(project, row(0, 1000))
@@ -26,6 +27,7 @@ def test_a_partition_that_is_new_beside_one_that_is_known(project: Project) -> N
     assert not missed(project)
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Project) -> None:
     create(project, arrivals_lookback=2)
     insert(project, *(row(partition, offset) for partition in (0, 1) for offset in (100, 101, 102)))
@@ -54,6 +56,7 @@ def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Proje
     assert not missed(project)
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_what_retain_has_forgotten_is_not_new_beside_a_missed_row(project: Project) -> None:
     create(project, arrivals_lookback=2, tidy_every=2, keep_versions="0s", retain="1m")
     for number in range(1, 8):

@@ -89,6 +89,7 @@ def unreadable(project: Project) -> Counter[str]:
     return Counter(Path(unquote(urlsplit(row["file"]).path)).name for row in rows)
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_broken_csv(project: Project) -> None:
     project.format = "csv"
     header = "sequence_id,sequence_number,arrived_at,body"
@@ -131,6 +132,7 @@ def test_broken_csv(project: Project) -> None:
     assert project.verdict_counts()["failure/undecodable"] == 4 + 2
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_broken_parquet(project: Project) -> None:
     project.format = "parquet"
 

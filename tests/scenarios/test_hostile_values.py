@@ -51,6 +51,7 @@ def check(project: Project, landed: int, good: set[str]) -> None:
 
 
 @pytest.mark.usefixtures("compiled_queries")
+@pytest.mark.usefixtures("verdicts_only")
 def test_one_hostile_value_touches_no_other_record(project: Project) -> None:
     project.variables |= SETTINGS
     lines, good = landing(1)
@@ -99,6 +100,7 @@ HOSTILE_KEYS = [
 ]  # fmt: skip
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_a_hostile_key_touches_no_other_record(project: Project) -> None:
     """Whatever a key's type: the record has a verdict, now and after a rebuild, and the others leave in order."""
     project.variables |= {
@@ -136,6 +138,7 @@ def test_a_hostile_key_touches_no_other_record(project: Project) -> None:
 
 
 @pytest.mark.parametrize("goes_on", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.usefixtures("verdicts_only")
 def test_an_expression_that_fits_no_record_ends_the_run_once(project: Project, goes_on: bool) -> None:
     project.variables |= {
         "columns": {"arrived_at": "timestamp_millis(at)"},
@@ -179,6 +182,7 @@ def assert_spark_is_quoted(project: Project) -> None:
     assert all("timestamp_millis(at), where" in detail and "long overflow" in detail for detail in details)
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
     project.format = "parquet"
     project.landing = project.landing / "a folder+"
@@ -320,6 +324,7 @@ def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:
     assert project.query("select 1 from {s}.resequencer__failure where coalesce(detail, '') = ''") == []
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_what_the_first_file_shows_of_types_stops_nothing(project: Project) -> None:
     # Each of these alone made Spark see another type, or left a map half built; all in one file and task.
     project.variables = {
@@ -374,6 +379,7 @@ def test_what_the_first_file_shows_of_types_stops_nothing(project: Project) -> N
     assert found["after doubled key"]["properties"] == tagged | {"c": "4"}
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_a_line_of_csv_with_too_many_columns(project: Project) -> None:
     project.format = "csv"
     project.variables = {"columns": {"arrived_at": "timestamp_millis(received)"}}
@@ -442,6 +448,7 @@ def test_what_an_object_gets_later_has_the_type_in_which_it_comes(project: Proje
     assert project.query(released) == wanted
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_a_schema_with_names_that_need_quotes(project: Project) -> None:
     schema = "at bigint, meta struct<`a b`:bigint,`c,d:e`:string>"
     project.variables = {
@@ -549,6 +556,7 @@ def test_an_expression_reads_numbers_and_names_as_a_path_does(project: Project, 
     assert {id: row for id, row in found.items() if id and row != GOOD} == {}
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_options_of_a_function_stay_a_map(project: Project) -> None:
     columns = {
         "body": "from_json(b, 'a int', map('mode', 'FAILFAST')).a",

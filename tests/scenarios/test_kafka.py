@@ -33,6 +33,7 @@ def read(project: Project) -> list[tuple[str, int]]:
     return [(row["file_path"], row["place"]) for row in rows]
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_each_record_is_read_once(project: Project, broker: Broker) -> None:
     assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     broker.create("orders", 2)
@@ -62,6 +63,7 @@ def test_each_record_is_read_once(project: Project, broker: Broker) -> None:
     ]  # fmt: skip
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_what_a_record_is(project: Project, broker: Broker) -> None:
     assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     broker.create("kinds", 1)
@@ -114,6 +116,7 @@ def test_what_a_record_is(project: Project, broker: Broker) -> None:
     ]  # fmt: skip
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_offsets_that_are_gone_are_told(project: Project, broker: Broker) -> None:
     assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     broker.create("short", 1)
@@ -173,7 +176,7 @@ def test_killed_runs_lose_and_double_nothing(
             os.killpg(process.pid, signal.SIGKILL)
             process.communicate()
             assert not left_running(process.pid)
-    victim.run(**settings)
+    victim.run("--select", "+resequencer__ledger", **settings)
     spark = SparkSession.active()
     read_in = f"delta.`{victim.warehouse()}/resequencer__arrivals` where kind = 'record'"
     (arrived,) = spark.sql(f"select count(*), count(distinct file_path, place) from {read_in}").collect()

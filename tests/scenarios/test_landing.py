@@ -58,6 +58,7 @@ def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
     ]
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_csv_with_comments_and_a_column_of_any_name(project: Project) -> None:
     project.variables["landing"] = {
         "format": "csv",
@@ -80,6 +81,7 @@ def test_csv_with_comments_and_a_column_of_any_name(project: Project) -> None:
     ]
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_parquet_text_and_what_a_column_of_doubles_makes_of_numbers(project: Project) -> None:
     project.format = "parquet"
     frame = pd.DataFrame(
@@ -156,6 +158,7 @@ def test_parquet_files_of_one_run_may_have_a_column_in_several_types(project: Pr
     assert {row[0]: (row[1], row[2]) for row in project.query(found)} == wanted
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_text_is_decoded_by_expressions(project: Project) -> None:
     project.format = "text"
     project.land("a.txt", ["s|2|2026-03-01T10:02:00Z", "s|1|2026-03-01T10:01:00Z", "rubbish"])
@@ -169,6 +172,7 @@ def test_text_is_decoded_by_expressions(project: Project) -> None:
     assert project.verdict_counts()["failure/no_arrival_time"] == 1
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_each_file_once_with_odd_names_and_fields_that_come_and_go(project: Project) -> None:
     columns = {
         "sequence_number": "details.number",

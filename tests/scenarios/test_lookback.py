@@ -243,6 +243,7 @@ def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -
     return {row["message_id"] for row in json.loads(printed[printed.index("{\n") :])["show"]}
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None:
     """What a table's commits have added is known at any depth; files that only move, or are written anew, add nothing."""
     create(project, "bigint")
@@ -270,6 +271,7 @@ def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None
     assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_rows_without_a_cursor_are_told_in_every_run(project: Project) -> None:
     create(project, "bigint")
     insert(project, ("1", "m-1", 1, DAY_ONE), ("null", "nowhere", 2, DAY_ONE))
@@ -281,6 +283,7 @@ def test_rows_without_a_cursor_are_told_in_every_run(project: Project) -> None:
 
 
 @pytest.mark.parametrize("by", [None, pytest.param("sequence_id", marks=pytest.mark.long)])
+@pytest.mark.usefixtures("verdicts_only")
 def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Project, by: str | None) -> None:
     """Spark holds times beyond the years 1 to 9999; such a row would be new for ever, or a repeat of itself."""
     create(project, "timestamp")

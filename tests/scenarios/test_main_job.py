@@ -191,6 +191,7 @@ def test_a_run_with_nothing_new_changes_nothing_and_says_so(
     assert rows[0]["t"] == "10:40"
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_malformed_records_fail_and_the_good_around_them_pass(project: Project) -> None:
     good = [message(n, n) for n in range(1, 6)]
     bad: list[dict[str, Any] | str] = [
@@ -268,6 +269,7 @@ def test_a_closed_sequence_is_remembered(project: Project) -> None:
     assert (row[0]["received_count"], row[0]["duplicate_count"], row[0]["is_complete"]) == (5, 2, True)
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_relation_is_read_where_it_lies(project: Project, tmp_path: Path) -> None:
     project.land("unused.json", [])
     project.run(as_of="2026-01-01T00:00:00Z")

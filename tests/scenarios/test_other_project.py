@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 from tests.adapter.small_project import run_dbt
-from tests.scenarios.process import FEW_ROWS, JAVA_OPTIONS
+from tests.java import FEW_ROWS, SHORT_LIFE
 from tests.scenarios.project import ROOT, Project, failure_text
 
 PARTS = ("dbt_project.yml", "models", "macros", "tests/generic", "seeds")
@@ -46,7 +46,7 @@ def other(project: Project, tmp_path: Path) -> Project:
 
 def dbt(root: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
     """A dbt process in the other project, which must succeed."""
-    finished = run_dbt(root, *arguments, RESEQUENCER_JAVA_OPTIONS=f"{JAVA_OPTIONS} {FEW_ROWS}")
+    finished = run_dbt(root, *arguments, RESEQUENCER_JAVA_OPTIONS=f"{SHORT_LIFE} {FEW_ROWS}")
     assert finished.returncode == 0, finished.stdout[-3000:] + finished.stderr[-3000:]
     return finished
 

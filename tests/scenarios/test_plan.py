@@ -82,6 +82,7 @@ def spread_again(plan: Any) -> list[str]:
 
 
 @pytest.mark.parametrize("numbers", [[1, 2, 3], [1, 3, 4]], ids=["none held", "some held"])
+@pytest.mark.usefixtures("verdicts_only")
 def test_messages_are_spread_once_and_sorted_twice_before_the_fence(
     project: Project, numbers: list[int]
 ) -> None:

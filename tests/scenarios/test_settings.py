@@ -856,6 +856,7 @@ def test_attempts_have_an_outcome(project: Project) -> None:
     project.run("--select", "resequencer__ledger", as_of="2026-03-01T12:00:00Z", throughput=throughput)
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_the_clock_never_goes_back(project: Project) -> None:
     project.land("a.json", [message(1, 0)])
     project.run(as_of="2026-03-01T12:00:00Z")
@@ -865,6 +866,7 @@ def test_the_clock_never_goes_back(project: Project) -> None:
     project.run(as_of="2026-03-01T12:00:00Z")
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_a_ruleset_with_sequences_may_not_vanish(project: Project) -> None:
     project.land("a.json", [message(2, 0)])
     held = {"name": "a", "hold": "whole_sequence", "heartbeat": "1s"}

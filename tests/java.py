@@ -1,0 +1,33 @@
+"""Java's options in tests. `python -m tests.java` prints those for `make build`."""
+
+# A short life on few cores: compiling less is faster.
+COMPILES_ONCE = (
+    "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=512m"
+)
+SHORT_LIFE = f"{COMPILES_ONCE} -Xmn512m -Xms1g"
+# Over a few rows a query that is run once is not worth compiling, and a sort or a table that is joined needs no page of 64 MB,
+# which Spark takes where there is memory for it.
+FEW_ROWS = "-Dspark.sql.codegen.wholeStage=false -Dspark.sql.codegen.factoryMode=NO_CODEGEN -Dspark.buffer.pageSize=1m"
+
+# Most of a small run is planning, by code that is wide and runs seldom: for its first many minutes Java compiles
+# for longer than what it compiles saves. So what it puts into one method is kept small, and what costs it most is left out; that takes a
+# quarter of a run's time, and more of the first runs'.
+COMPILES_LITTLE = (
+    "-XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600"
+    " -XX:C1MaxInlineLevel=4 -XX:C1MaxInlineSize=20"
+    " -XX:-UseLoopPredicate -XX:-PartialPeelLoop -XX:-UseSuperWord -XX:LoopUnrollLimit=4"
+    " -XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200 -XX:Tier4CompileThreshold=30000"
+    " -XX:Tier4BackEdgeThreshold=80000"
+)
+# The queries, each of them another and over a few rows, are best not compiled at all, where `compiled_queries` does not ask
+# for it. Over a few rows there is nothing to adapt to, either: each part of a query that is planned once more when another
+# has run costs a tenth of a run. Large pages of memory, where the system has them, save a twentieth of Java's time; so does a
+# young generation in which the plans of a run die. Spark notes the stack of every query, which is a thousand calls deep.
+LONG_LIFE = (
+    f"-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
+    " -Xmn2g -Xms6g -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64"
+    f" {FEW_ROWS} -Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false"
+)
+
+if __name__ == "__main__":
+    print(LONG_LIFE)
