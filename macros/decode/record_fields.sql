@@ -7,7 +7,7 @@
     {%- set checked = settings() -%}
     {%- set fields = {} -%}
     {%- if checked.arrivals_relation is not none -%}
-        {%- for column in run_query('describe query select * from ' ~ checked.arrivals_relation).rows -%}
+        {%- for column in rows_once('describe query select * from ' ~ checked.arrivals_relation) -%}
             {%- do fields.update({column[0]: column[1]}) -%}
         {%- endfor -%}
         {%- do return(fields) -%}

@@ -8,7 +8,7 @@
     {%- set from, span = batch.arrivals_from, lookback() -%}
     {%- set lowest = [position_below(from, 10 * span), added] | reject('none') | min -%}
     {%- set found = namespace(below=none, first=none, forgotten=none) -%}
-    {%- for reach in [128, 4096, none] -%}
+    {%- for reach in [128, 4096] | select('lt', batch.number) | list + [none] -%}
         {%- if found.below is none -%}
             {%- set row = run_query(
                 'select cast(max(case when batch.arrivals_to is null or batch.arrivals_to < ' ~ lowest ~ ' then batch.number end) as string),'

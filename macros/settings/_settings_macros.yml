@@ -96,6 +96,13 @@ macros:
       - name: rows_
         type: dict[string, any]
         description: "Row -> field -> type, in which a type in braces is a row that stands above it."
+  - name: rows_once
+    docs: {show: false}
+    description: "The rows of a query whose answer no run changes, asked once for all models of an invocation."
+    arguments:
+      - name: query
+        type: string
+        description: "A statement of Spark SQL that gives rows."
   - name: restart_fields
     docs: {show: false}
     description: "The fields that restart may have, each as it may be written in a ruleset."
