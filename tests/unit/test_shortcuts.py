@@ -27,6 +27,7 @@ CTES = [InjectedCTE(id=name, sql=f" {name} as (select 1)") for name in "xy"]
         "with recursive a as (select 1) select * from a",
         "with a as (select 1) select * from a;\n",
         "with `a b` as (select 1) select 2",
+        "SELECT\n  'with' as a from x union all select b from y\n",
         "select * from (with a as (select 1) select * from a)",
     ],
 )

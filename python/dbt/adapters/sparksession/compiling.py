@@ -24,7 +24,7 @@ from dbt_common.clients.jinja import MacroFuzzEnvironment, NativeSandboxEnvironm
 from jinja2 import FileSystemBytecodeCache
 
 # Comments, and the first words of a query: all that decides where its ephemeral models go.
-_HEAD = re.compile(r"(?:\s|--[^\n]*\n)*+with\s+(?!recursive\b)\w+(?=\s)", re.IGNORECASE)
+_HEAD = re.compile(r"(?>(?:\s|--[^\n]*\n)*)(?:with\s+(?!recursive\b)\w+|select)(?=\s)", re.IGNORECASE)
 # Stands for them meanwhile: dbt's parser would make a copy of them all in capitals.
 _PLACE = uuid4().hex
 _HEADS_KEPT = 512
