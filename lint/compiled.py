@@ -158,6 +158,7 @@ def lint_files(paths: Sequence[Path]) -> Iterator[Finding]:
     )
     # target/ is in .sqlfluffignore, for the models' own lint.
     sys.setrecursionlimit(RECURSION)
+    share_depths()
     result = Linter(config).lint_paths(tuple(map(str, paths)), ignore_files=False)
     for record in result.as_records():
         for violation in record["violations"]:
@@ -234,5 +235,4 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 if __name__ == "__main__":
-    share_depths()
     raise SystemExit(main())

@@ -7,7 +7,7 @@ would refuse steps of which macros make a long text.
 from __future__ import annotations
 
 import sys
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from sqlfluff.cli.commands import cli
 from sqlfluff.core.parser import BaseSegment
@@ -18,6 +18,7 @@ RECURSION = 20_000
 """sqlfluff parses by recursion, some twenty calls for each function within another."""
 
 
+@cache
 def share_depths() -> None:
     """Let the rules of layout share how deep each word of a file stands: each would find it out anew."""
     find = DepthMap.from_parent
