@@ -13,7 +13,7 @@ import pytest
 from dbt.adapters.factory import FACTORY
 from dbt.cli.main import dbtRunner
 from pyspark import SparkContext
-from tests.java import LONG_LIFE
+from tests.java import LONG_LIFE, PLANS_ONCE
 from tests.remembering import remember_what_texts_give
 from tests.scenarios.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, spark_settings
 
@@ -22,10 +22,6 @@ remember_what_texts_give()
 
 # One test after the other in one process needs more than a run. Tests that start a process give it what the profile does.
 DRIVER_MEMORY = "6g"
-UNUSED_BY_TESTS = (
-    r"^(yarn|dfs|ha|ipc|ftp|fs\.(s3a|azure|viewfs|ftp)|hadoop\.(http|registry|ssl|zk|security\.(kms|group\.mapping\.ldap))"
-    r"|mapreduce\.(jobhistory|shuffle|reduce|map|client))\."
-)
 
 # What starts Sparks of its own comes first and what takes seconds last: so both workers have something to do to the end.
 ORDER = ("adapter", "scenarios", "browser", "oracle", "advice", "structure", "unit")
@@ -49,7 +45,7 @@ def lake(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Iterator[P
     if remote := os.environ.get("RESEQUENCER_TEST_REMOTE"):
         os.environ.update(RESEQUENCER_TARGET="connect", RESEQUENCER_SPARK_REMOTE=remote)
     os.environ.setdefault("RESEQUENCER_SHUFFLE_PARTITIONS", "2")
-    os.environ["RESEQUENCER_JAVA_OPTIONS"] = LONG_LIFE
+    os.environ["RESEQUENCER_JAVA_OPTIONS"] = f"{LONG_LIFE} {PLANS_ONCE}"
     os.environ["RESEQUENCER_DRIVER_MEMORY"] = DRIVER_MEMORY
     root = Path(__file__).resolve().parents[1]
     previous = Path.cwd()
@@ -70,7 +66,6 @@ def new_project(lake: Path, tmp_path: Path) -> Iterator[Callable[[], Project]]:
 
     yield make
     forget_tables()
-    forget_unused_settings()
 
 
 def forget_tables() -> None:
@@ -79,15 +74,6 @@ def forget_tables() -> None:
     if context is not None:
         jvm: Any = context._jvm
         jvm.org.apache.spark.sql.delta.DeltaLog.clearCache()
-
-
-def forget_unused_settings() -> None:
-    """Each scan and write sends its tasks Hadoop's thousand settings, packed one by one; most are of services that no test has."""
-    context = SparkContext._active_spark_context
-    if context is not None:
-        settings = context._jsc.hadoopConfiguration()
-        for name in settings.getValByRegex(UNUSED_BY_TESTS):
-            settings.unset(name)
 
 
 @pytest.fixture

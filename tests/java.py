@@ -1,9 +1,15 @@
 """Java's options in tests. `python -m tests.java` prints those for `make build`."""
 
-# A short life on few cores: compiling less is faster.
-COMPILES_ONCE = (
-    "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=512m"
+import sys
+
+# Java has room for what it compiles, and looks for none. A metastore that is thrown away need not wait for the disk.
+# Hadoop starts `chmod` for each file that it writes; on Linux that needs no second process in between.
+ALWAYS = (
+    "-XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:SweeperThreshold=10 -Dderby.system.durability=test"
+    + (" -Djdk.lang.Process.launchMechanism=VFORK" if sys.platform == "linux" else "")
 )
+# A short life on few cores: compiling less is faster.
+COMPILES_ONCE = f"{ALWAYS} -XX:TieredStopAtLevel=1"
 SHORT_LIFE = f"{COMPILES_ONCE} -Xmn512m -Xms1g"
 # Over a few rows a query that is run once is not worth compiling, and a sort or a table that is joined needs no page of 64 MB,
 # which Spark takes where there is memory for it.
@@ -20,14 +26,15 @@ COMPILES_LITTLE = (
     " -XX:Tier4BackEdgeThreshold=80000"
 )
 # The queries, each of them another and over a few rows, are best not compiled at all, where `compiled_queries` does not ask
-# for it. Over a few rows there is nothing to adapt to, either: each part of a query that is planned once more when another
-# has run costs a tenth of a run. Large pages of memory, where the system has them, save a twentieth of Java's time; so does a
-# young generation in which the plans of a run die. Spark notes the stack of every query, which is a thousand calls deep.
+# for it. Large pages of memory, where the system has them, save a twentieth of Java's time; so does a young generation in which
+# the plans of a run die. Spark notes the stack of every query, which is a thousand calls deep.
 LONG_LIFE = (
-    f"-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
-    " -Xmn2g -Xms6g -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64"
-    f" {FEW_ROWS} -Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false"
+    f"{ALWAYS} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
+    f" -Xmn2g -Xms6g -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64 {FEW_ROWS}"
 )
+# Over a few rows there is nothing to adapt to: each part of a query that is planned once more when another has run costs a tenth
+# of a run. `make build` adapts, and has Spark check its plans.
+PLANS_ONCE = "-Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false"
 
 if __name__ == "__main__":
     print(LONG_LIFE)

@@ -1,6 +1,7 @@
-"""A test process has dbt parse the same macros some dozen times, whenever settings differ: their trees are kept.
+"""A test process has dbt parse the same project some dozen times, whenever settings differ: what texts give is kept.
 
-A tree depends on the text and on nothing else. Tests that start a process of their own run dbt without this.
+The tree of a macro depends on its text and on nothing else; so does whether an entry of YAML fits dbt's schema. Tests that start
+a process of their own run dbt without this.
 """
 
 from __future__ import annotations
@@ -8,6 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 from dbt_common.clients.jinja import MacroFuzzEnvironment
+from dbt_common.dataclass_schema import dbtClassMixin
 from dbt_common.tests import enable_test_caching
 
 
@@ -24,3 +26,14 @@ def remember_what_texts_give() -> None:
         return trees[key]
 
     MacroFuzzEnvironment._parse = parse_once  # type: ignore[method-assign]
+
+    validate = vars(dbtClassMixin)["validate"].__func__
+    valid: set[tuple[type, str]] = set()
+
+    def validate_once(cls: type, data: Any) -> None:
+        key = cls, repr(data)
+        if key not in valid:
+            validate(cls, data)
+            valid.add(key)
+
+    dbtClassMixin.validate = classmethod(validate_once)  # type: ignore[method-assign, assignment]

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pyspark
+from tests.java import COMPILES_ONCE
 
 _CONNECT_SERVER = "org.apache.spark.sql.connect.service.SparkConnectServer"
 _THRIFT_SERVER = "org.apache.spark.sql.hive.thriftserver.HiveThriftServer2"
@@ -26,9 +27,7 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.master": "local[2]",
         "spark.driver.memory": "1g",
         "spark.driver.extraJavaOptions": (
-            # Short queries on few cores: compiling less is faster. With room for what is compiled Java looks for none.
-            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -XX:MetaspaceSize=512m"
-            " -Xms1g -Xmn400m -Xss64m"  # statements nest deep
+            f"{COMPILES_ONCE} -Xms1g -Xmn400m -Xss64m"  # statements nest deep
             f" -Dderby.stream.error.file={home}/derby.log -Dlog4j2.configurationFile={_LOGGING}"
         ),
         "spark.hadoop.javax.jdo.option.ConnectionURL": metastore,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import gzip
 import json
 import os
@@ -19,6 +20,7 @@ from dbt.contracts.graph.manifest import Manifest
 from dbt.contracts.graph.nodes import SqlNode
 from dbt.parser.manifest import extended_mashumuro_decoder
 from pyspark.sql import Row, SparkSession
+from tests.small_tables import tune_for_small_tables
 
 from resequencer.follow import forget_compiled
 
@@ -27,7 +29,7 @@ ROOT = Path(__file__).resolve().parents[2]
 OF_A_RUN = {
     "as_of", "rulesets", "ruleset_defaults", "columns", "policies", "forwarding", "landing", "compile_from", "max_undecodable",
     "max_skipped_ranges", "retain", "tidy_every", "producer", "advice_slice", "what_if_from", "what_if_to", "sequence_class",
-    "pipelines", "publisher", "max_references",
+    "pipelines", "publisher", "max_references", "failover",
 }  # fmt: skip
 # Settings of which parsing asks only whether they are there, and in which form: what they hold matters to a run.
 CONTENTS = {
@@ -97,6 +99,9 @@ class Project:
                 if not parsed.success:
                     return parsed
                 _parsed[asked] = parsed.result
+                # It stays, so Python need not look through it for garbage again.
+                gc.collect()
+                gc.freeze()
             self.manifest, self.parsed_with = _parsed[asked], without_clock(settings)
         assert self.manifest is not None
         self.manifest.nodes.pop(INLINE_QUERY, None)  # dbt leaves it there, and then takes no second one
@@ -135,10 +140,12 @@ class Project:
         dbt_vars = {f"resequencer__{name}": value for name, value in settings.items()}
         if manifest is not None:
             forget_compiled(manifest)
-        return dbtRunner(manifest=manifest, callbacks=self.callbacks).invoke(
+        result = dbtRunner(manifest=manifest, callbacks=self.callbacks).invoke(
             ["--quiet" if self.quiet else "--no-quiet", "--no-write-json", "--log-level-file", "none", command, "--project-dir", str(self.root), "--profiles-dir", str(self.profiles),
              "--target-path", str(self.landing.parent / "target"), "--vars", json.dumps(dbt_vars), *arguments]
         )  # fmt: skip
+        tune_for_small_tables()
+        return result
 
     @contextmanager
     def heard(self) -> Iterator[list[str]]:

@@ -161,6 +161,6 @@ def test_each_arrival_is_in_one_count(
     # One run comes to the same.
     several = bypassed_in_a_row(project)
     assert several["ended", 1] == several["thrown", 1] == 20
-    project.run("--full-refresh", as_of=moment(40))
+    project.run_again("--full-refresh", as_of=moment(40))
     assert bypassed_in_a_row(project) == several
     assert miscounted(project) == []

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 from dataclasses import dataclass, field
+from functools import cached_property
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -60,6 +61,14 @@ class Lake:
                 self.handed.append(message)
                 fails = message.sequence_number == 2 and message.ruleset != "lost"
                 processor.report(message, "failed" if fails else "delivered")
+
+    @cached_property
+    def attempts(self) -> list[Row]:
+        """All attempts, as they stand when they are first asked for."""
+        return self.project.query(
+            "select ruleset, sequence_number, attempt, unix_micros(sent_at), outcome, unix_micros(at)"
+            " from {s}.resequencer__delivery_attempts order by sequence_number, attempt"
+        )
 
     def next(self) -> list[Row]:
         """What may be handed on, by the query of docs/processors.md."""
@@ -117,11 +126,7 @@ def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Lake:
 
 
 def attempts(worked: Lake, name: str) -> list[tuple[Any, ...]]:
-    rows = worked.project.query(
-        "select sequence_number, attempt, unix_micros(sent_at), outcome, unix_micros(at)"
-        f" from {{s}}.resequencer__delivery_attempts where ruleset = '{name}' order by sequence_number, attempt"
-    )
-    return [tuple(row) for row in rows]
+    return [row[1:] for row in worked.attempts if row["ruleset"] == name]
 
 
 @pytest.mark.parametrize("name", HANDED_ON)
@@ -231,7 +236,7 @@ def test_stand_ins_are_handed_on_as_messages_are(project: Project, tmp_path: Pat
     project.run_again()
     for arguments in ((), ("--full-refresh",)):
         if arguments:
-            project.run(*arguments)
+            project.run_again(*arguments)
         for name in names:
             rows = project.query(
                 "select sequence_number, message_id, attempt, outcome, detail, consumer from {s}.resequencer__delivery_attempts"

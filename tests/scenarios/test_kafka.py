@@ -176,7 +176,7 @@ def test_killed_runs_lose_and_double_nothing(
             os.killpg(process.pid, signal.SIGKILL)
             process.communicate()
             assert not left_running(process.pid)
-    victim.run("--select", "+resequencer__ledger", **settings)
+    victim.run(**settings)
     spark = SparkSession.active()
     read_in = f"delta.`{victim.warehouse()}/resequencer__arrivals` where kind = 'record'"
     (arrived,) = spark.sql(f"select count(*), count(distinct file_path, place) from {read_in}").collect()

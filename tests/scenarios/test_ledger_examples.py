@@ -101,7 +101,8 @@ def as_relation(columns: list[str], rows: list[dict[str, Any]], types: dict[str,
 
 def texts(session: SparkSession, columns: list[str], query: str) -> Counter[str]:
     """Each row of a query as text, and how often it is there."""
-    return Counter(session.sql(query).select(*columns).toJSON().collect())
+    rows = session.sql(query).select(*columns).selectExpr("to_json(struct(*))").collect()
+    return Counter(text for (text,) in rows)
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
@@ -124,7 +125,7 @@ def test_a_ledger_is_as_its_example_says(
     columns, rows = expected_rows(example)
     wanted = texts(session, columns, as_relation(columns, rows, types))
     # As a run has Spark do it, of some 200,000 messages.
-    views, rest = computed_once(query.replace("/*+ repartition(1, ", "/*+ repartition(3, "))
+    views, rest = computed_once(query.replace("/*+ repartition(1, ", "/*+ repartition(3, "), in_parts=True)
     for view, step in views:
         compute_once(view, step)
     found = texts(session, columns, rest)

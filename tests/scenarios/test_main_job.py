@@ -272,7 +272,7 @@ def test_a_closed_sequence_is_remembered(project: Project) -> None:
 @pytest.mark.usefixtures("verdicts_only")
 def test_relation_is_read_where_it_lies(project: Project, tmp_path: Path) -> None:
     project.land("unused.json", [])
-    project.run(as_of="2026-01-01T00:00:00Z")
+    project.run("--select", "+resequencer__ledger", as_of="2026-01-01T00:00:00Z")
     project.query(
         "create table {s}.raw_events using delta as select id as kafka_offset, concat('m', id) as message_id, 's' as sequence_id,"
         " id as sequence_number, timestamp'2026-02-01 00:00:00' + make_interval(0,0,0,0,0,0,id) as arrived_at from range(1, 11)"

@@ -67,25 +67,21 @@ def written(subscription: Subscription) -> dict[str, Any]:
 def test_worked_examples(new_project: Callable[[], Project]) -> None:
     """25 and 26: the ordered subscription gets 1 and 2 when both are there, the other what comes as it comes."""
     box = Box(new_project())
-    run(box, Run(5, (O, U), MESSAGES))
-    assert released(box.project) == [("o", "m1", 2), ("o", "m2", 2)]
-    assert queued(box.project) == [("u", uid("message", "m2"), 1), ("u", uid("message", "m1"), 2)]
+    subscriptions = (O, replace(O, name="stopped", status="stopped"), U)
+    run(box, Run(5, subscriptions, MESSAGES))
+    at_once = [("o", "m1", 2), ("o", "m2", 2)]
+    as_they_came = [("u", uid("message", "m2"), 1), ("u", uid("message", "m1"), 2)]
+    assert released(box.project) == at_once
+    assert queued(box.project) == as_they_came
+    suspended = box.project.query("select subscription, reason from {s}.resequencer__host_queue_suspended")
+    assert suspended == [("stopped", "subscription_stopped")] * 2
 
-    box = Box(new_project())
-    stopped = replace(O, status="stopped")
-    run(box, Run(5, (stopped, U), MESSAGES))
-    assert released(box.project) == []
-    suspended = box.project.query("select * from {s}.resequencer__host_queue_suspended")
-    assert [(row["subscription"], row["reason"]) for row in suspended] == [("o", "subscription_stopped")] * 2
-    start = Report(10, action="start", action_id="s", subscription="o")
-    last = Run(15, (stopped, U), (), (start,))
+    last = Run(15, subscriptions, (), (Report(10, action="start", action_id="s", subscription="stopped"),))
+    box.land(last)
     for arguments in ((), ("--full-refresh",)):
-        if arguments:
-            again(box, last, *arguments)
-        else:
-            run(box, last)
-        assert released(box.project) == [("o", "m1", 10), ("o", "m2", 10)]
-        assert len(queued(box.project)) == 2
+        again(box, last, "--select", *STORED, "resequencer__ledger", *arguments)
+        assert released(box.project) == [*at_once, ("stopped", "m1", 10), ("stopped", "m2", 10)]
+        assert queued(box.project) == as_they_came
 
 
 @pytest.mark.parametrize("table", [False, pytest.param(True, marks=pytest.mark.long)])

@@ -14,6 +14,7 @@ COMMON: dict[str, Any] = {
 OF_RULESETS = COMMON | {
     "rulesets": [{"name": "all", "restart": {"backward": 5}}], "ruleset_defaults": {"bake_time": "1s"}, "advice_slice": "1h",
     "policies": [{"name": "slow", "bake_time": "1m"}], "what_if_from": "2026-01-01", "what_if_to": "2026-01-02", "sequence_class": "body",
+    "failover": ["all"],
 }  # fmt: skip
 OF_SUBSCRIPTIONS = COMMON | {
     "pipelines": [{"name": "all", "promote": ["x"]}], "publisher": {"user_name": "body"}, "max_references": 1,

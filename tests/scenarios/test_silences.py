@@ -77,7 +77,7 @@ def test_what_is_reported_ends_a_silence(delivered: Project, clocks: tuple[int, 
         before = clock
     for arguments in ((), ("--full-refresh",)):
         if arguments:
-            delivered.run(*selected, *arguments, as_of=moment(clocks[-1]))
+            delivered.run_again(*arguments, as_of=moment(clocks[-1]))
         rows = delivered.query(
             "select sequence_id, epoch, sequence_number, cast(unix_seconds(released_at) - 1767225600 as int)"
             " from {s}.resequencer__released order by 1, 2, 3"
