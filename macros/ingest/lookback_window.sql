@@ -8,8 +8,9 @@
     {%- set from, span = batch.arrivals_from, lookback() -%}
     {%- set lowest = [position_below(from, 10 * span), added] | reject('none') | min -%}
     {%- set found = namespace(below=none, first=none, forgotten=none) -%}
-    {%- for reach in [128, 4096] | select('lt', batch.number) | list + [none] -%}
-        {%- if found.below is none -%}
+    {%- for reach in [128, 4096, none] -%}
+        {#- A reach that has taken in all batches is the last. -#}
+        {%- if found.below is none and (loop.first or loop.previtem < batch.number) -%}
             {%- set row = run_query(
                 'select cast(max(case when batch.arrivals_to is null or batch.arrivals_to < ' ~ lowest ~ ' then batch.number end) as string),'
                 ~ ' cast(min(batch.number) as string), cast(min_by(batch.arrivals_from, batch.number) as string) from ' ~ ledger

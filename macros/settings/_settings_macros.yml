@@ -98,7 +98,7 @@ macros:
         description: "Row -> field -> type, in which a type in braces is a row that stands above it."
   - name: rows_once
     docs: {show: false}
-    description: "The rows of a query whose answer no run changes, asked once for all models of an invocation."
+    description: "The rows that a query gave when this invocation first asked it."
     arguments:
       - name: query
         type: string

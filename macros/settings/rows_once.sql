@@ -1,4 +1,4 @@
 {% macro rows_once(query) -%}
-    {#- The rows of a query whose answer no run changes, such as the types of expressions; asked once an invocation. -#}
+    {#- The rows that a query gave when this invocation first asked it: for what no model of ours changes, such as types. -#}
     {%- do return(remembered('rows', run_query, [query]).rows) -%}
 {%- endmacro %}

@@ -31,6 +31,7 @@ _FIRST = re.compile(r"\s*with\s+(\w+)\s+as\s*\(", re.IGNORECASE)
 _NEXT = re.compile(r"\s*,\s*(\w+)\s+as\s*\(", re.IGNORECASE)
 # Where a relation is read, with the alias it has there.
 _READ = re.compile(r"(?<![\w.])((?:from|join)\s+)(\w+)\b(?!\s*[.(])(\s+as\s+\w+)?", re.IGNORECASE)
+# An atomic group: before 3.11.5 Python has faults in a possessive one.
 _BLANK = r"(?>(?:\s|--[^\n]*)*)"
 _PASSES_ON = re.compile(rf"{_BLANK}select\s+\*\s+from\s+(\w+){_BLANK}", re.IGNORECASE)
 
