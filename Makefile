@@ -9,7 +9,7 @@ ARGS ?=
 PYTHON ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run follow why action test test-long lint lint-sources lint-rest build classes docs report bench browser broker clean
+.PHONY: help setup run follow why action test test-long lint lint-sources lint-compiled lint-rest build classes docs report bench browser broker clean
 
 help: ## List the commands.
 	@awk 'BEGIN { FS = ":.*## " } /^[a-z-]+:.*## / { printf "make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -67,18 +67,21 @@ TOGETHER = @echo 'Side by side, for some minutes; each prints when it ends: $(1)
 	$(MAKE) --no-print-directory --jobs=3 $(IN_ONE_PIECE) $(1)
 
 lint: setup ## Check form and types of SQL and Python.
-	$(call TOGETHER,lint-sources lint-rest)
+	$(call TOGETHER,lint-sources lint-compiled lint-rest)
 
 # SQL is linted as dbt compiles it, which may ask the lake: an empty one, so that a run is never in the way.
+lint-sources lint-compiled: export RESEQUENCER_JAVA_OPTIONS := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 lint-sources: setup
 	RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint models tests
+
+lint-compiled: setup
+	RESEQUENCER_HOME=target/lake/compiled $(BIN)/python -m lint.compiled
 
 lint-rest: setup
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
 	$(BIN)/python -m lint.structure
 	$(BIN)/mypy
-	RESEQUENCER_HOME=target/lake/compiled $(BIN)/python -m lint.compiled
 
 # Tests start Java some thirty times. The build notes which classes it loads; out of an archive of them a start takes a third less.
 CLASSES := $(abspath $(VENV))/spark-classes
@@ -105,7 +108,7 @@ broker: setup
 # pytest comes last, so that its closing line is the last of the output. Two workers, each with a Spark of its own, take
 # one file of tests after the other.
 test: setup ## Run every check and every test.
-	$(call TOGETHER,classes lint-sources lint-rest browser broker)
+	$(call TOGETHER,classes lint-sources lint-compiled lint-rest browser broker)
 	SPARK_SUBMIT_OPTS='$(LARGE_PAGES) "-XX:SharedArchiveFile=$(CLASSES).jsa"' \
 		$(BIN)/pytest -m 'not long' -n 2 --dist loadfile --no-loadscope-reorder $(ARGS)
 
