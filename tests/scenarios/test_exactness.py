@@ -152,8 +152,8 @@ MUTATIONS = {
     "a repeat of what was late is late": Mutation(
         "plain",
         "models/release/int_resequencer__verdicts.sql",
-        "when is_late and (is_first or kernel <> 'contiguous') then 'late'",
-        "when is_late then 'late'",
+        "when (is_late and is_first) or",
+        "when is_late or",
     ),
     "what was skipped and comes is a duplicate": Mutation(
         "plain",
