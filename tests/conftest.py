@@ -97,6 +97,7 @@ def compiled_queries(project: Project) -> Iterator[None]:
         "spark.sql.codegen.wholeStage": "true",
         "spark.sql.codegen.factoryMode": "FALLBACK",
         "spark.sql.adaptive.enabled": "true",
+        "spark.sql.files.minPartitionNum": "2",
     }
     with spark_settings(settings):
         yield

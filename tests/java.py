@@ -12,8 +12,11 @@ ALWAYS = (
 COMPILES_ONCE = f"{ALWAYS} -XX:TieredStopAtLevel=1"
 SHORT_LIFE = f"{COMPILES_ONCE} -Xmn512m -Xms1g"
 # Over a few rows a query that is run once is not worth compiling, and a sort or a table that is joined needs no page of 64 MB,
-# which Spark takes where there is memory for it.
-FEW_ROWS = "-Dspark.sql.codegen.wholeStage=false -Dspark.sql.codegen.factoryMode=NO_CODEGEN -Dspark.buffer.pageSize=1m"
+# which Spark takes where there is memory for it; nor does a task need a block of 4 MB to be sent in.
+FEW_ROWS = (
+    "-Dspark.sql.codegen.wholeStage=false -Dspark.sql.codegen.factoryMode=NO_CODEGEN -Dspark.buffer.pageSize=1m"
+    " -Dspark.broadcast.blockSize=256k"
+)
 
 # Most of a small run is planning, by code that is wide and runs seldom: for its first many minutes Java compiles
 # for longer than what it compiles saves. So what it puts into one method is kept small, and what costs it most is left out; that takes a
@@ -33,8 +36,9 @@ LONG_LIFE = (
     f" -Xmn2g -Xms6g -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64 {FEW_ROWS}"
 )
 # Over a few rows there is nothing to adapt to: each part of a query that is planned once more when another has run costs a tenth
-# of a run. `make build` adapts, and has Spark check its plans.
-PLANS_ONCE = "-Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false"
+# of a run. One task reads the few files of a table, as each would unpack the whole plan; what is spread still goes to two.
+# `make build` has none of this, and `compiled_queries` takes back all but the check of plans.
+PLANS_ONCE = "-Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false -Dspark.sql.files.minPartitionNum=1"
 
 if __name__ == "__main__":
     print(LONG_LIFE)

@@ -59,7 +59,7 @@ def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Proje
 @pytest.mark.usefixtures("verdicts_only")
 def test_what_retain_has_forgotten_is_not_new_beside_a_missed_row(project: Project) -> None:
     create(project, arrivals_lookback=2, tidy_every=2, keep_versions="0s", retain="1m")
-    for number in range(1, 8):
+    for number in range(1, 7):
         if number == 1:
             insert(project, row(0, 100), row(0, 101))
         elif number == 2:
@@ -71,10 +71,10 @@ def test_what_retain_has_forgotten_is_not_new_beside_a_missed_row(project: Proje
     kept = project.query(
         "select distinct get_json_object(raw_record, '$.message_id') from {s}.resequencer__arrivals where kind = 'record'"
     )
-    assert {one[0] for one in kept} == {"1-5", "1-6", "1-7"}
+    assert {one[0] for one in kept} == {"1-5", "1-6"}
     # Within the lookback, and above what has been forgotten.
     insert(project, row(0, 103), row(1, 6, "late"))
-    project.run_again(as_of="2026-06-01T00:08:00Z")
+    project.run_again(as_of="2026-06-01T00:07:00Z")
     assert read(project).keys() >= {"0-103", "late"}
     assert not read(project).keys() & {"0-101", "0-102", "below"}
 

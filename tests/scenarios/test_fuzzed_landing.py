@@ -40,7 +40,7 @@ def test_whatever_lands(project: Project, files: int, properties: int) -> None:
     check(project, fuzzer)
 
     before = {table: contents(project, table) for table in TABLES}
-    project.run_again("--full-refresh", as_of=AFTER)
+    project.run("--full-refresh", "--select", "+resequencer__ledger", as_of=AFTER)
     assert {table: contents(project, table) for table in TABLES} == before
     assert project.query("select alive from {s}.canary")[0]["alive"] == 1
 

@@ -12,7 +12,6 @@ from typing import Any
 from pyspark import SparkContext
 from pyspark.sql import SparkSession
 
-RULE = Path(__file__).with_name("FilesInDriver.java")
 UNUSED_BY_TESTS = (
     r"^(yarn|dfs|ha|ipc|ftp|fs\.(s3a|azure|viewfs|ftp)|hadoop\.(http|registry|ssl|zk|security\.(kms|group\.mapping\.ldap))"
     r"|mapreduce\.(jobhistory|shuffle|reduce|map|client))\."
@@ -32,8 +31,15 @@ def _tune(session: Any) -> None:
     for name in settings.getValByRegex(UNUSED_BY_TESTS):
         settings.unset(name)
 
+    of_java = session._jsparkSession
+    set_rules = getattr(of_java.experimental(), "extraOptimizations_$eq")
+    set_rules(session._jvm.PythonUtils.toSeq([_new(session, "FilesInDriver")]))
+    if session.conf.get("spark.sql.catalogImplementation") == "hive":
+        _new(session, "TablesAskedOnce").putInto(of_java.sharedState().externalCatalog().unwrapped())
+
+
+def _new(session: Any, name: str) -> Any:
+    """An object of a class of this folder. Janino, the compiler that Spark brings, knows no lambdas and no generics."""
     compiler = session._jvm.org.codehaus.janino.SimpleCompiler()
-    compiler.cook(RULE.read_text(encoding="utf-8"))
-    rule = compiler.getClassLoader().loadClass(RULE.stem).newInstance()
-    set_rules = getattr(session._jsparkSession.experimental(), "extraOptimizations_$eq")
-    set_rules(session._jvm.PythonUtils.toSeq([rule]))
+    compiler.cook(Path(__file__).with_name(f"{name}.java").read_text(encoding="utf-8"))
+    return compiler.getClassLoader().loadClass(name).newInstance()
