@@ -70,7 +70,7 @@ lint: setup ## Check form and types of SQL and Python.
 	$(call TOGETHER,lint-sources lint-compiled lint-rest)
 
 # SQL is linted as dbt compiles it, which may ask the lake: an empty one, so that a run is never in the way.
-lint-sources lint-compiled: export RESEQUENCER_JAVA_OPTIONS := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+lint-sources lint-compiled: export RESEQUENCER_JAVA_OPTIONS := -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m
 lint-sources: setup
 	RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint models tests
 
