@@ -218,12 +218,11 @@ class Buffer(ABC):
         elif too_far_ahead:
             self.settle(message, "bypass", "too_far_ahead")
         else:
+            reach = self.reach(message)
             if landed.counts:
-                self.highest = message.number if self.highest is None else max(self.highest, message.number)
+                self.highest = reach if self.highest is None else max(self.highest, reach)
             highest = self.highest_received
-            self.highest_received = max(
-                self.reach(message), self.reach(message) if highest is None else highest
-            )
+            self.highest_received = reach if highest is None else max(highest, reach)
             self.newcomers.append(message)
             self.accepted.append(message)
             self.judge(message)

@@ -168,8 +168,12 @@ class Ruleset:
                 or self.duplicates == "replace"
                 or self.partial_after_us is not None
                 or self.start_after_us is not None
-                or self.link is not None
             ),
+            "which numbers have come is not known where keys have holes, or messages cover several": self.link
+            is not None
+            and self.reopen_after_us is not None,
+            "equal keys of messages that cover several numbers are no repeats": self.link == "span_to"
+            and self.restart_repeat,
             "together more than the range (3.5)": self.wrap_at is not None
             and sum(distance or 0 for distance in self.window) > self.wrap_at - self.wrap_to,
             "restart.within is how long a number waits to be confirmed": self.restart_within_us is not None
@@ -203,7 +207,6 @@ class Ruleset:
             and (
                 not numbered
                 or self.hold is not None
-                or self.reopen
                 or self.step != 1
                 or self.session_size is not None
                 or self.on_gap in ("stand_in", "suspend")

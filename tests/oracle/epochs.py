@@ -41,7 +41,7 @@ class EpochBuffer:
         return (
             empty.refusal(message) is None
             and len(declared) < 2
-            and all(message.number <= last for last in declared)
+            and all(empty.reach(message) <= last for last in declared)
         )
 
     def drop(self, drop: Drop, now_us: int) -> bool:

@@ -4,7 +4,7 @@ from copy import copy
 from dataclasses import dataclass, field
 
 from .buffer import Landed, Message
-from .contract import Arrival, MissingRange, Outcome, Reason
+from .contract import Arrival, GapStatus, MissingRange, Outcome, Reason
 from .numbered import HIGHEST, NumberedBuffer
 
 Range = tuple[int, int]
@@ -55,6 +55,10 @@ class LinkedBuffer(NumberedBuffer):
         if self.turn is None and self.start is None:
             self.unasked.append((LOWEST, first - 1))
 
+    def begin_at(self, number: int) -> None:
+        self.begin(number)
+        super().begin_at(number)
+
     def missing(self) -> list[Range]:
         """What is missing below what is held."""
         return []
@@ -69,7 +73,8 @@ class LinkedBuffer(NumberedBuffer):
             open_ranges.append((highest + 1, self.last_number))
         last = highest if self.last_number is None else self.last_number
         gaps = [MissingRange(low, min(high, last), "skipped") for low, high in self.skipped if low <= last]
-        return tuple(gaps + [MissingRange(low, high, "open") for low, high in open_ranges])
+        status: GapStatus = "open" if self.begun_again_us is None else "skipped"
+        return tuple(gaps + [MissingRange(low, high, status) for low, high in open_ranges])
 
 
 @dataclass
@@ -80,6 +85,13 @@ class PointingBuffer(LinkedBuffer):
         if self.follows_itself(message.arrival):
             return "failure", "invalid_key"
         return super().refusal(message)
+
+    def has_key(self, arrival: Arrival) -> bool:
+        return not self.follows_itself(arrival)
+
+    def is_successor(self, before: Arrival, arrival: Arrival) -> bool:
+        """It names the other."""
+        return arrival.previous == before.key
 
     def follows_itself(self, arrival: Arrival) -> bool:
         """Whether the message that it names is none before it."""
@@ -159,6 +171,14 @@ class SpanningBuffer(LinkedBuffer):
             self.numbering = stood_at
             return message
         return super().message_of(landed)
+
+    def has_key(self, arrival: Arrival) -> bool:
+        return not self.covers_nothing(arrival)
+
+    def is_successor(self, before: Arrival, arrival: Arrival) -> bool:
+        """It begins right behind the other's end."""
+        assert before.span_to is not None
+        return arrival.key == self.key_after(before.span_to)
 
     def covers_nothing(self, arrival: Arrival) -> bool:
         """An end below the key, or so far away that 64 bits do not count it; where counters wrap, half the range or more, or none."""

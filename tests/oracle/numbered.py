@@ -4,7 +4,7 @@ from dataclasses import dataclass, field, replace
 
 from .baking import BakingBuffer
 from .buffer import Landed, Message
-from .contract import Drop, GapStatus, MissingRange, Outcome, Reason, Verdict
+from .contract import Arrival, Drop, GapStatus, MissingRange, Outcome, Reason, Verdict
 
 HIGHEST = 2**63 - 1
 
@@ -44,8 +44,7 @@ class NumberedBuffer(BakingBuffer):
 
     def give_way(self, now_us: int) -> None:
         """What is held leaves in order, its gaps given up; what was to leave as a whole fails."""
-        held = sorted(self.held, key=lambda m: m.number)
-        for message in held:
+        for message in sorted(self.held, key=lambda m: m.place_in_line):
             if self.ruleset.hold is None:
                 self.take_turn(message, now_us)
             else:
@@ -234,6 +233,20 @@ class NumberedBuffer(BakingBuffer):
             return "bypass", "before_start"
         return None
 
+    def has_key(self, arrival: Arrival) -> bool:
+        """Whether it has a number of the sequence at all (``invalid_key``), whatever came before it."""
+        start = self.ruleset.start
+        return start == "auto" or (arrival.key - start) % self.ruleset.step == 0
+
+    def is_successor(self, before: Arrival, arrival: Arrival) -> bool:
+        """Whether it is the message that its sender sent right after another (3.5)."""
+        return arrival.key == self.key_after(before.key)
+
+    def key_after(self, key: int) -> int:
+        if key + 1 == self.ruleset.wrap_at:
+            return self.ruleset.wrap_to
+        return key + self.numbering.sign * self.ruleset.step
+
     def declared_lasts(self, message: Message) -> set[int]:
         """The own number by the flag; ``start + (total - 1) * step`` by the total (3.2).
 
@@ -289,8 +302,16 @@ class NumberedBuffer(BakingBuffer):
         self.settled[older.position] = Verdict("bypass", "replaced", newest.effective_us)
 
     def drop(self, drop: Drop, now_us: int) -> bool:
-        """A gap that was to be decided about ends with what was above it; what bakes then does so at that moment."""
+        """A gap that was to be decided about ends with what was above it; what bakes then does so at that moment.
+
+        Where the highest is dropped, later numbers are compared with the next below it that is held, or has had its turn.
+        """
+        self.fire_timers(now_us)
+        was_held = any(message.number == self.highest for message in self.unbaked)
         is_applied = super().drop(drop, now_us)
+        if was_held and self.highest is not None:
+            below = [message.number for message in self.unbaked if message.number <= self.highest]
+            self.highest = max(below, default=self.turn)
         if is_applied and self.is_left_to_be_decided:
             self.go_on(now_us)
         return is_applied

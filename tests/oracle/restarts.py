@@ -38,11 +38,11 @@ class RestartBuffer(EpochBuffer):
           candidate judged just before it.
         * Then an arrival that ends a silence, or that repeats a number with another body, opens an epoch.
         * One that is outside of what its epoch may have is the next candidate.
-        * Numbers off the grid are no numbers of the sequence: they confirm nothing and end nothing.
+        * What has no key (``invalid_key``) is no number of the sequence: it confirms nothing and ends nothing.
         """
         assert isinstance(landed.arrival, Arrival)
         self.fire_timers(landed.effective_us)
-        if self.is_off_the_grid(landed):
+        if not self.newest.has_key(landed.arrival):
             self.judge(landed)
             return
         silent_since_us, self.arrived_us = self.arrived_us, landed.effective_us
@@ -97,28 +97,22 @@ class RestartBuffer(EpochBuffer):
         return min(message.effective_us for message in newest.unbaked) + newest.bake_time_us
 
     def drop(self, drop: Drop, now_us: int) -> bool:
-        """Not where numbers are compared with the highest before them: what that was before the dropped ones is not known."""
-        if self.ruleset.compares:
+        """Of the newest epoch. A candidate is of none, and goes on waiting.
+
+        Not where numbers are compared and a gap may be too large to be stood in for (docs/decisions/0025).
+        """
+        if self.ruleset.compares and self.ruleset.on_gap == "stand_in":
             return False
         self.fire_timers(now_us)
         return self.newest.drop(drop, now_us)
 
     # -- what a number is
 
-    def is_off_the_grid(self, landed: Landed) -> bool:
-        start = self.ruleset.start
-        assert landed.arrival.key is not None
-        return start != "auto" and (landed.arrival.key - start) % self.ruleset.step != 0
-
     def confirms(self, candidate: Landed, landed: Landed) -> bool:
         """Whether it is the candidate's successor."""
-        key, before = landed.arrival.key, candidate.arrival.key
-        assert key is not None
-        assert before is not None
-        if self.ruleset.wrap_at is not None:
-            return key == (self.ruleset.wrap_to if before + 1 == self.ruleset.wrap_at else before + 1)
-        sign = self.newest.numbering.sign
-        return sign * key == sign * before + self.ruleset.step
+        assert isinstance(candidate.arrival, Arrival)
+        assert isinstance(landed.arrival, Arrival)
+        return self.newest.is_successor(candidate.arrival, landed.arrival)
 
     def ends_a_silence(self, since_us: int | None, landed: Landed) -> bool:
         silence_us = self.ruleset.restart_silence_us
@@ -164,7 +158,7 @@ class RestartBuffer(EpochBuffer):
         empty = self.buffer_from(landed)
         message = empty.message_of(landed)
         declared = empty.declared_lasts(message)
-        return len(declared) < 2 and all(message.number <= last for last in declared)
+        return len(declared) < 2 and all(empty.reach(message) <= last for last in declared)
 
     # -- epochs
 

@@ -137,12 +137,8 @@ def has_key(ruleset: Ruleset, arrival: Arrival | Claim) -> bool:
     """Keys are judged before ids are: what has none (``invalid_key``) counts for nothing (3.2)."""
     if isinstance(arrival, Claim) or arrival.key is None or ruleset.key_type != "sequence":
         return True
-    if ruleset.start != "auto" and (arrival.key - ruleset.start) % ruleset.step != 0:
-        return False
     buffer = buffer_for(ruleset)
-    if isinstance(buffer, SpanningBuffer):
-        return not buffer.covers_nothing(arrival)
-    return not (isinstance(buffer, PointingBuffer) and buffer.follows_itself(arrival))
+    return (buffer if isinstance(buffer, NumberedBuffer) else NumberedBuffer(ruleset)).has_key(arrival)
 
 
 def with_repeats(snapshot: Snapshot, landed: Sequence[Landed], repeats: dict[int, Verdict]) -> Snapshot:

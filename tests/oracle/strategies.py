@@ -331,6 +331,21 @@ def restarting_rulesets(draw: st.DrawFn) -> Ruleset:
 
 
 @st.composite
+def linked_restarting_rulesets(draw: st.DrawFn) -> Ruleset:
+    """Senders that begin again, whose messages cover several numbers or name the key before their own."""
+    ruleset = draw(restarting_rulesets().filter(lambda r: r.on_gap != "suspend" and r.step == 1))
+    ruleset = replace(ruleset, hold=None, reopen_after_us=None)
+    if ruleset.order == "ascending" and (ruleset.wrap_at is not None or draw(st.booleans())):
+        return replace(
+            ruleset,
+            link="span_to",
+            restart_repeat=False,
+            restart_within_us=None if ruleset.restart_repeat else ruleset.restart_within_us,
+        )
+    return replace(ruleset, link="previous")
+
+
+@st.composite
 def far_ahead_rulesets(draw: st.DrawFn) -> Ruleset:
     """Numbers too far ahead, where senders do not begin again: with every ``on_gap``, as a whole, up, down or round, and with ticks."""
     ruleset = draw(st.one_of(gap_rulesets(), gap_rulesets(), ticking(gap_rulesets())))
@@ -493,8 +508,8 @@ def landings(ruleset: Ruleset, with_last: bool) -> st.SearchStrategy[Arrival | C
 
 @st.composite
 def drops(draw: st.DrawFn, ruleset: Ruleset) -> list[Drop]:
-    """Now and then operators throw away what is held; sessions know no actions."""
-    if ruleset.session_timeout_us is not None or draw(st.integers(0, 2)):
+    """Now and then operators throw away what is held; sessions know no such action, nor messages that say what they follow."""
+    if ruleset.session_timeout_us is not None or ruleset.link is not None or draw(st.integers(0, 2)):
         return []
     sign = -1 if ruleset.order == "descending" else 1
     asked: list[Drop] = []

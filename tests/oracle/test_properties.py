@@ -17,6 +17,7 @@ from .strategies import (
     cases,
     crowded_rulesets,
     gap_rulesets,
+    linked_restarting_rulesets,
     linked_rulesets,
     mode_rulesets,
     partial_rulesets,
@@ -42,6 +43,7 @@ def followed_rulesets() -> st.SearchStrategy[Ruleset]:
         restarting_rulesets(),
         partial_rulesets(),
         linked_rulesets(),
+        linked_restarting_rulesets(),
     )
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from .contract import Arrival, Result, Ruleset, Run
+from .contract import Arrival, Drop, Result, Ruleset, Run
 from .simulator import simulate
 
 DATA = Path(__file__).parents[2].parent / "shared" / "data"
@@ -109,6 +109,46 @@ def test_what_is_too_far_ahead_opens_an_epoch_where_its_successor_confirms_it() 
     assert told(one_run(ruleset, (1, 1), (99, 2), (2, 3), (50, 4), (51, 5))) == [
         "1 released @1", "1 too_far_ahead @3", "1 released @3", "2 released @5", "2 released @5",
     ]  # fmt: skip
+
+
+def test_a_number_that_is_dropped_is_the_highest_no_longer() -> None:
+    arrivals = (Arrival("a", 1, 1), Arrival("b", 3, 2), Arrival("c", 9, 3), Arrival("d", 15, 10))
+
+    def last(*drops: Drop) -> list[str]:
+        return told(simulate(Ruleset(max_gap=10), [Run(20, arrivals, drops=drops)]))[2:]
+
+    assert last() == ["1 waiting_for_predecessor", "1 waiting_for_predecessor"]
+    assert last(Drop(9, 9, 5)) == ["1 dropped @5", "1 too_far_ahead @10"]
+    assert last(Drop(3, 3, 5)) == last()
+
+
+def test_a_drop_leaves_a_candidate_waiting() -> None:
+    arrivals = (Arrival("a", 3, 1), Arrival("b", 50, 2), Arrival("c", 51, 9))
+    result = simulate(Ruleset(restart_forward=10), [Run(20, arrivals, drops=(Drop(1, 99, 5),))])
+    assert told(result) == ["1 dropped @5", "2 released @9", "2 released @9"]
+
+
+def test_a_span_is_confirmed_by_what_begins_behind_its_end() -> None:
+    def spans(*covered: tuple[int, int]) -> list[str]:
+        arrivals = [Arrival(f"{n}", first, n, span_to=last) for n, (first, last) in enumerate(covered)]
+        return told(simulate(Ruleset(link="span_to", restart_backward=20), [Run(100, tuple(arrivals))]))
+
+    assert spans((1, 100), (110, 120), (5, 9), (10, 12)) == [
+        "1 released @0", "1 released @3", "2 released @3", "2 released @3",
+    ]  # fmt: skip
+    assert spans((1, 100), (5, 9), (6, 12))[1] == "1 duplicate @2"
+    # It is compared with the highest number that was covered, not with the highest key.
+    assert spans((1, 100), (79, 85))[1] == "- awaiting_confirmation"
+    assert spans((1, 100), (80, 85))[1] == "1 duplicate @1"
+
+
+def test_a_key_is_confirmed_by_the_message_that_names_it() -> None:
+    def pointing(*keys: tuple[int, int | None]) -> list[str]:
+        arrivals = [Arrival(f"{n}", key, n, previous=previous) for n, (key, previous) in enumerate(keys)]
+        return told(simulate(Ruleset(link="previous", restart_backward=20), [Run(100, tuple(arrivals))]))
+
+    assert pointing((90, None), (7, 3), (40, 7)) == ["1 released @0", "2 released @2", "2 released @2"]
+    assert pointing((90, None), (7, 3), (8, 6))[1] == "1 duplicate @2"
 
 
 def test_repeats_just_after_an_end_are_repeats() -> None:
