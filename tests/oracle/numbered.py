@@ -238,6 +238,14 @@ class NumberedBuffer(BakingBuffer):
         start = self.ruleset.start
         return start == "auto" or (arrival.key - start) % self.ruleset.step == 0
 
+    def is_one_of_its_numbers(self, number: int) -> bool:
+        """Not one that turned out to lie behind the last before it had its turn."""
+        return (
+            self.last_number is None
+            or number <= self.last_number
+            or (self.turn is not None and number <= self.turn)
+        )
+
     def is_successor(self, before: Arrival, arrival: Arrival) -> bool:
         """Whether it is the message that its sender sent right after another (3.5)."""
         return arrival.key == self.key_after(before.key)

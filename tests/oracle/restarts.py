@@ -201,6 +201,7 @@ class RestartBuffer(EpochBuffer):
                 after_us is not None
                 and landed.effective_us < closed_us + after_us
                 and number in self.newest.first_of_number
+                and self.newest.is_one_of_its_numbers(number)
             )
             if not is_repeat:
                 self.epochs.append(self.new_buffer())
