@@ -62,6 +62,9 @@ LIMITS = (
     Limit("unique_ids", branches=2, macros=0),
     # A kernel of its own, of four steps; its fold is written in macros.
     Limit("link", branches=7, macros=4, lines=110),
+    # What the fold of restarts goes with: spans and pointers, drops, suspended sequences.
+    *(Limit(mode, branches=0) for mode in ("linked_restart", "dropped_highest")),
+    Limit("suspended_silence"),
 )
 # Lines of the longest file of the core.
 LONGEST_FILE = 130

@@ -75,6 +75,33 @@ macros:
       - name: fields
         type: any
         description: "The fields of the row comparison, in order."
+  - name: as_held
+    docs: {show: false}
+    description: "For the fold of int_resequencer__restarts, a message or a filled number as it waits (row held), as SQL."
+    arguments:
+      - name: of
+        type: string
+        description: "What has its width, previous, bakes_us and body_hash, with its point; empty: the row at hand."
+      - name: number
+        type: string
+        description: "SQL of its position; of a counter that wraps the extended one."
+      - name: came_us
+        type: string
+        description: "SQL of when it counts as having come, in microseconds since 1970."
+  - name: expires_us
+    docs: {show: false}
+    description: "In the folds that find epochs, when a silence ends the epoch, in microseconds since 1970, as SQL. Null: the sequence is suspended, or never expires."
+    arguments:
+      - name: since_us
+        type: string
+        description: "SQL of when the silence began."
+  - name: without_the_dropped
+    docs: {show: false}
+    description: "In the fold of int_resequencer__restarts, the state once a drop has taken what waits, as SQL."
+    arguments:
+      - name: fields
+        type: any
+        description: "The fields of the row comparison, in order."
   - name: before_the_events
     docs: {show: false}
     description: "How a sequence stands before what is new of it (row comparison), as SQL."

@@ -22,8 +22,7 @@
         end,
         case when stands.state.closed_us is null then stands.position else {{ position_of('stands.state.highest_received', 'rules.step') }} end,
         missing,
-        null,
-        null,
-        null
+        null, null, null,
+        failing
     ) as {{ row_type('comparison') }})
 {%- endmacro %}

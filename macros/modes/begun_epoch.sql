@@ -15,6 +15,7 @@
         end",
         last_position='cast(null as bigint)', held='slice(state.held, 1, 0)', reference='cast(null as bigint)', ended_us='cast(null as bigint)',
         last_us='state.subject.stands_at.us', came='slice(state.came, 1, 0)', came_up_to='cast(null as bigint)', missing='slice(state.missing, 1, 0)',
+        failing="if(state.subject.opens = 'reset', slice(state.failing, 1, 0), state.failing)",
         subject=row_with('state.subject', event_fields, judged_as="'confirmed'")
     ) -}}
 {%- endmacro %}

@@ -7,9 +7,11 @@
         stands_at='case when state.stops_us <= event.came_at.us then ' ~ just_before_timer('state.stops_us') ~ ' else ' ~ just_before('event.came_at') ~ ' end',
         judged_as="case
             when coalesce(state.stops_us <= event.came_at.us, false) or event.action <> 'message' then 'refuted'
-            when event.position = case
-                when state.candidate.position = rules.wrap_at - 1 then rules.wrap_to else try_add(state.candidate.position, 1)
-            end then 'opens'
+            when rules.linked_by = 'previous' then if(event.previous = state.candidate.position, 'opens', 'refuted')
+            when event.position = coalesce(
+                rules.wrap_to + pmod(state.candidate.position + state.candidate.width + 1 - rules.wrap_to, rules.wrap_at - rules.wrap_to),
+                try_add(state.candidate.position + state.candidate.width, 1)
+            ) then 'opens'
             else 'refuted'
         end",
         bakes_us='state.candidate.bakes_us + least(state.stops_us, event.came_at.us) - state.candidate.came_at.us'

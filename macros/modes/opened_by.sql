@@ -7,7 +7,7 @@
     {%- set compared_with = 'coalesce(state.reference, state.begins_at)' -%}
     {%- set restart = "case when state.threshold >= state.last_position then 'behind' else 'restart' end" -%}
     {%- set may_open -%}state.subject.judged_as is null and rules.restarts
-                                and (rules.start_position is null or not (coalesce(state.subject.total < 1, false) or coalesce(state.subject.is_last and state.subject.total <> 1, false)))
+                                and (rules.start_position is null or not (coalesce(state.subject.total <= state.subject.width, false) or coalesce(state.subject.is_last and state.subject.total <> state.subject.width + 1, false)))
     {%- endset -%}
     {%- set as_first = extended_number('state.subject.position', 'rules.start_position') -%}
     case
@@ -38,6 +38,7 @@
                             when not rules.reopens or state.ended_us is null then null
                             when
                                 state.subject.stands_at.us < state.ended_us + rules.reopen_after_us
+                                and (state.last_position is null or state.subject.number <= greatest(state.last_position, state.threshold))
                                 and (
                                     array_contains(state.came, state.subject.number)
                                     or exists(state.held, waiting -> waiting.body_hash is not null and waiting.position = state.subject.number)
@@ -48,8 +49,8 @@
                                 )
                                 then null
                             else transform(array({{ as_first }}), number -> case
-                                when number < rules.start_position or number > try_add(rules.start_position, state.subject.total - 1)
-                                    or (state.subject.is_last and number <> try_add(rules.start_position, state.subject.total - 1))
+                                when number + state.subject.width < rules.start_position or number + state.subject.width > try_add(rules.start_position, state.subject.total - 1)
+                                    or (state.subject.is_last and number + state.subject.width <> try_add(rules.start_position, state.subject.total - 1))
                                     or {{ is_beyond('number', 'rules.start_position', 'rules.max_gap') }} then null
                                 else 'reopen'
                             end)[0]

@@ -63,7 +63,7 @@ macros:
         description: "SQL of the moment at which it counts."
       - name: action
         type: string
-        description: "SQL of what it is: message, fill, drop, terminate, close, reset or clock."
+        description: "SQL of what it is: message, fill, drop, terminate, close, reset or clock; or asked, failing or settled (int_resequencer__noted)."
       - name: position
         type: string
         description: "SQL of its position, or of its counter where that wraps."
@@ -82,6 +82,15 @@ macros:
       - name: to_position
         type: string
         description: "SQL of up to which position operators drop what waits."
+      - name: width
+        type: string
+        description: "SQL of how many numbers it covers behind its own (span_to)."
+      - name: previous
+        type: string
+        description: "SQL of the position of the message that it names as the one before it (previous)."
+      - name: of_message
+        type: string
+        description: "SQL of which message is failing, or settled."
   - name: head_that_begins
     docs: {show: false}
     description: "The state of a sequence for which nothing has arrived yet, as SQL."
@@ -197,8 +206,8 @@ macros:
       gap_fill, and whether it came all the same. ready_at, release_position: of a message that was ready in an earlier run.
       session_end_us: of a message held in a session, or waiting to be confirmed. baking_since_us: since when its number bakes, where it
       took the place of another. removed_at: when it was dropped, or when another took its place that was dropped later. came_as: of a
-      message that counts as having come later (restart), the moment at which it arrived; is_unconfirmed: no later number is compared
-      with it. is_first_of_id: its id has not come for unique_ids. ends_at: when its epoch ends because its sender begins again; closes_at:
+      message that counts as having come later (restart), the moment at which it arrived. compared_with: the highest position of its epoch
+      after this batch, as the fold of restarts has found it. is_first_of_id: its id has not come for unique_ids. ends_at: when its epoch ends because its sender begins again; closes_at:
       likewise, of what leaves then at the latest. resumes_at: of what bakes as a suspension ends, when that does.
 
       waiting: a message that waits for its turn, in the fold of what operators drop; others: what repeated it, or what it replaced.
@@ -206,12 +215,16 @@ macros:
       the one that waits above it. resumed: when a suspension ended, from where on the sequence had waited, and since when. reached: how far
       the turn has come in that fold, and the gap that stops it there.
 
-      event: what the fold in int_resequencer__restarts reads: a message, a number that is filled, what an operator does, the clock. Of what
+      event: what the fold in int_resequencer__restarts reads: a message, a number that is filled, what an operator does, an outcome, the clock. Of what
       the fold finds out: stands_at: when it counts; judged_as: refuted or opens of a candidate, confirmed of what is of the epoch that has
       just begun; opens: by what it opens an epoch.
 
       comparison: how a sequence stands in that fold. ended_us: when its epoch ended. came, came_up_to, missing: which numbers have come.
-      candidate, stops_us: what waits to be confirmed, and until when at the longest. subject: what is judged.
+      candidate, stops_us: what waits to be confirmed, and until when at the longest. subject: what is judged. last_us: when the silence began.
+      failing: the messages whose failed deliveries are not settled.
+
+      held: a message, or a filled number, that waits in that fold. It covers the positions from first to position, and follows once all below
+      follows_from has had its turn (null: at once). body_hash, came_us: null of a filled number.
 
       link: of a message that says what it follows (span_to, previous): which of the two (linked_by); the first number that it covers; the number
       up to which all has to have left or been given up (needs); and of what the fold in int_resequencer__linked finds out why it is bypassed

@@ -45,7 +45,7 @@
             'begins_at', before.begins_at,
             'first_us', coalesce(before.first_us, first_us),
             'gate', delivery_state,
-            'reference', {{ capped('greatest(before.reference, ' ~ number_at('highest_counted') ~ ')', 'last_number') }},
+            'reference', {{ capped('if(compared_with is null, greatest(before.reference, ' ~ number_at('highest_counted') ~ '), ' ~ number_at('compared_with.position') ~ ')', 'last_number') }},
             'arrived_us', greatest(before.arrived_us, arrived_us),
             'restarted_us', coalesce(before.restarted_us, restarted_us),
             'bypassed_in_a_row', case

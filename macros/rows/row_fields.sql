@@ -89,22 +89,22 @@
             'state': '{sequence_state}', 'skipped': '{skipped_range}', 'last_key_value': '{key_value}', 'claim': '{claim}', 'filled_by': 'string',
             'was_met': 'boolean', 'ready_at': '{moment}', 'release_position': 'bigint', 'session_end_us': 'bigint',
             'baking_since_us': 'bigint', 'removed_at': '{moment}', 'came_as': '{moment}',
-            'is_unconfirmed': 'boolean', 'is_first_of_id': 'boolean', 'closes_at': '{moment}', 'resumes_at': '{moment}', 'ends_at': '{moment}', 'link': '{link}',
+            'compared_with': 'struct<position: bigint>', 'is_first_of_id': 'boolean', 'closes_at': '{moment}', 'resumes_at': '{moment}', 'ends_at': '{moment}', 'link': '{link}',
         },
 
         'event': {
             'came_at': '{moment}', 'action': 'string', 'position': 'bigint', 'bakes_us': 'bigint', 'is_last': 'boolean', 'total': 'bigint',
-            'body_hash': 'bigint', 'to_position': 'bigint', 'stands_at': '{moment}', 'judged_as': 'string', 'number': 'bigint', 'announced': 'bigint',
-            'is_refused': 'boolean', 'is_too_far': 'boolean', 'opens': 'string',
+            'body_hash': 'bigint', 'to_position': 'bigint', 'width': 'bigint', 'previous': 'bigint', 'of_message': 'string',
+            'stands_at': '{moment}', 'judged_as': 'string', 'number': 'bigint', 'announced': 'bigint', 'is_refused': 'boolean', 'is_too_far': 'boolean', 'opens': 'string',
         },
-
+        'held': {'position': 'bigint', 'first': 'bigint', 'follows_from': 'bigint', 'bakes_us': 'bigint', 'body_hash': 'bigint', 'came_us': 'bigint'},
         'comparison': {
-            'threshold': 'bigint', 'last_position': 'bigint', 'held': 'array<struct<position: bigint, bakes_us: bigint, body_hash: bigint>>',
+            'threshold': 'bigint', 'last_position': 'bigint', 'held': 'array<{held}>',
             'openings': 'array<struct<opened_at: {moment}, begins_at: bigint, opened_by: string>>',
-            'placed': 'array<struct<came_at: {moment}, moved_to: {moment}, number: bigint, rejected_as: string, is_unconfirmed: boolean>>',
+            'placed': 'array<struct<came_at: {moment}, moved_to: {moment}, number: bigint, rejected_as: string>>',
             'begins_at': 'bigint', 'reference': 'bigint', 'ended_us': 'bigint', 'has_begun': 'boolean', 'last_us': 'bigint', 'arrived_us': 'bigint',
             'came': 'array<bigint>', 'came_up_to': 'bigint', 'missing': 'array<struct<range_start: bigint, range_end: bigint>>',
-            'candidate': '{event}', 'subject': '{event}', 'stops_us': 'bigint',
+            'candidate': '{event}', 'subject': '{event}', 'stops_us': 'bigint', 'failing': 'array<string>',
         },
 
         'batch': {

@@ -14,7 +14,7 @@
             {%- set field = 'duplicates: replace' if group.replaces else 'partial_after' if group.partial_us is not none else 'start_after' -%}
             {%- do branches.append((name, ['reset'], 'with wrap_at and ' ~ field ~ ' no sequence begins by an action')) -%}
         {%- endif -%}
-        {%- set compared_by = group.linked_by or ('restart' if group.restarts else 'max_gap' if group.max_gap is not none) -%}
+        {%- set compared_by = group.linked_by or ('max_gap and on_gap: stand_in' if group.max_gap is not none and group.max_stand_ins is not none) -%}
         {%- if compared_by and group.session_us is none -%}
             {%- do branches.append((name, ['drop'], 'with ' ~ compared_by ~ ' no action drops what waits')) -%}
         {%- endif -%}

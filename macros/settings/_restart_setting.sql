@@ -115,15 +115,17 @@
         {%- do setting_error(setting ~ '.restart.within', 'is set, but of the ' ~ counter_count ~ ' numbers that there are, up to ' ~ fields.forward ~ ' ahead and ' ~ fields.backward ~ ' behind are of the same epoch, and none waits for confirmation', 'left out; or give less backward or forward') -%}
     {%- endif -%}
     {%- set is_compared = fields.restarts or fields.max_gap is not none or fields.reopen_after_us is not none -%}
-    {#- With span_to neither reopen nor actions apply (_link_setting, int_resequencer__turning). -#}
-    {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none or entry.get('start_after') is not none or entry.get('span_to') is not none -%}
+    {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none or entry.get('start_after') is not none -%}
+    {#- With span_to and previous no action ends an epoch (int_resequencer__turning). -#}
+    {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
     {%- if counter_count is not none and entry.get('reopen') and goes_by_itself -%}
         {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}
         {%- do setting_error(setting ~ '.wrap_at', 'is set together with reopen and ' ~ field ~ ', and its counters are read one after the other then, which ' ~ field ~ ' is not', 'left out; or leave reopen or ' ~ field ~ ' out') -%}
     {%- endif -%}
     {%- do fields.update({
         'follows': key_type == 'sequence' and (
-            is_compared or (counter_count is not none and not goes_by_itself and (entry.get('reopen') or var('resequencer__actions', none) is not none))
+            is_compared or (is_linked and entry.get('reopen', false) is sameas true)
+            or (counter_count is not none and not goes_by_itself and not is_linked and (entry.get('reopen') or var('resequencer__actions', none) is not none))
         ),
     }) -%}
     {%- do return(fields) -%}

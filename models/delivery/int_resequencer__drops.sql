@@ -35,9 +35,9 @@ named as (
         on reported.order_group = order_groups.order_group and order_groups.delivers and not order_groups.is_ranked
     where
         reported.kind = 'action' and reported.record.action = 'drop' and reported.fault is null and not reported.is_later
-        -- Where numbers are compared with the highest: what that was before the dropped ones is not known.
         and order_groups.linked_by is null
-        and not {{ '(order_groups.restarts or order_groups.max_gap is not null)' if has_mode('follows') else 'false' }}
+        -- The fold that compares numbers with the highest does not know what waits behind a gap too large to be stood in for.
+        and not {{ '(order_groups.max_gap is not null and order_groups.max_stand_ins is not null)' if has_mode('follows') else 'false' }}
 
 ),
 

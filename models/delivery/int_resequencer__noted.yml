@@ -3,7 +3,7 @@ version: 2
 models:
   - name: int_resequencer__noted
     description: >
-      What is reported of sequences that expire and begin again by themselves (expire_after with reopen). One row is one sequence. Empty where there are none.
+      What is reported of sequences that expire (expire_after), for the folds that find epochs. One row is one sequence. Empty where there are none.
     columns:
       - name: sequence_key
         description: Hash of the order group and the sequence id.

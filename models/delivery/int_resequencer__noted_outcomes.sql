@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#-
-    What is reported of messages, as far as it tells whether their sequences are silent (expire_after with reopen): one report after the
+    What is reported of messages, as far as it tells whether their sequences are silent (expire_after): one report after the
     other. As int_resequencer__silences has it (by the same macro heard_next), which comes too late to say what begins when.
 -#}
 {%- set fields = ['attempts', 'is_failing', 'is_over', 'is_again', 'events'] %}
@@ -9,14 +9,14 @@
 {%- set failing = {'events': "array_append(state.events, struct(report.moment as moment, 'failing' as action))"} %}
 with followed as (
 
-    -- Of sequences that expire and begin again, with how many failures they bear.
+    -- Of sequences that expire, with how many failures they bear.
     select
         reports.*,
         order_groups.on_failure,
         order_groups.max_attempts
     from {{ ref('int_resequencer__noted_reports') }} as reports
     inner join {{ ref('int_resequencer__order_groups') }} as order_groups
-        on reports.order_group = order_groups.order_group and order_groups.reopens and order_groups.expire_us is not null
+        on reports.order_group = order_groups.order_group and order_groups.expire_us is not null
 
 ),
 

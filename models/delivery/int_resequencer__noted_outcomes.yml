@@ -3,7 +3,7 @@ version: 2
 models:
   - name: int_resequencer__noted_outcomes
     description: >
-      One row is one report that tells whether a sequence that expires and begins again by itself (expire_after with reopen) is silent. Empty where there are none.
+      One row is one report that tells whether a sequence that expires (expire_after) is silent. Empty where there are none.
     columns:
       - name: sequence_key
         description: Hash of the order group and the sequence id.
@@ -32,7 +32,7 @@ unit_tests:
         format: sql
         rows: |
           select
-              order_group, true as reopens, case when order_group <> 'stays' then 9L end as expire_us, case when order_group = 'gives_up' then 'dead_letter' else 'suspend' end as on_failure,
+              order_group, case when order_group <> 'stays' then 9L end as expire_us, case when order_group = 'gives_up' then 'dead_letter' else 'suspend' end as on_failure,
               2L as max_attempts
           from values ('waits'), ('gives_up'), ('stays') as order_groups (order_group)
       - input: ref('int_resequencer__noted_reports')

@@ -1,8 +1,8 @@
 {{ config(materialized='ephemeral') }}
 
-{#- Of sequences that expire and begin again by themselves (expire_after with reopen): all that is reported of each of their messages. -#}
+{#- Of sequences that expire, and begin again or have their numbers compared: all that is reported of each of their messages. -#}
 -- depends_on: {{ ref('int_resequencer__addressed') }}, {{ ref('int_resequencer__carried') }}, {{ ref('int_resequencer__resent') }}
-{% if has_mode('delivers') and has_mode('expire_us') and has_mode('reopens') %}
+{% if has_mode('delivers') and has_mode('expire_us') and (has_mode('reopens') or has_mode('follows')) %}
 with addressed as (
 
     select * from {{ ref('int_resequencer__addressed') }}

@@ -4,7 +4,7 @@ models:
   - name: int_resequencer__noted_reports
     description: >
       One row is one message of a sequence of which outcomes are reported now, or that is followed since an earlier run, with all that counts for it. Empty where no sequence expires
-      and begins again by itself (expire_after with reopen).
+      (expire_after), where sequences begin again or have their numbers compared.
     columns:
       - name: sequence_key
         description: Hash of the order group and the sequence id.

@@ -97,16 +97,13 @@ final as (
             case when counts and is_new then came_at end
         ) as newest_position,
         {% if has_mode('follows') -%}
-        max(
-            case
-                when is_eligible and (kind = 'fill' or (kind = 'message' and is_new)) and not coalesce(aside.is_unconfirmed, false)
-                    then position
-            end
-        ) as highest_counted,
+        max(case when is_eligible and (kind = 'fill' or (kind = 'message' and is_new)) then position end) as highest_counted,
+        max(aside.compared_with) as compared_with,
         max(case when counts then coalesce(aside.came_as.us, came_at.us) end) as arrived_us,
         max(aside.ends_at.us) as restarted_us,
         {% else -%}
         cast(null as bigint) as highest_counted,
+        cast(null as struct<position: bigint>) as compared_with,
         cast(null as bigint) as arrived_us,
         cast(null as bigint) as restarted_us,
         {%- endif %}

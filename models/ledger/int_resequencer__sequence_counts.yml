@@ -69,7 +69,9 @@ models:
       - name: newest_position
         description: The position that arrived last in this batch. Null if none did.
       - name: highest_counted
-        description: The highest position that later numbers are compared with (restart, max_gap). Null where nothing is compared.
+        description: The highest position that has come, or was filled, in this batch. Null where no sequence is read message by message.
+      - name: compared_with
+        description: The position that later numbers are compared with (restart, max_gap), as int_resequencer__restarts has found it. Null where that had nothing to read.
       - name: arrived_us
         description: When a message arrived last, in microseconds since 1970. Null where nothing is compared.
       - name: restarted_us

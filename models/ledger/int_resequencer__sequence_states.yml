@@ -82,7 +82,7 @@ unit_tests:
               0L as late_count, 1L as settled_numbers, 0L as pending_count, case when name = 'whole' then 2L else 0L end as given_up_now, case when name = 'whole' then 1L else 0L end as leaving_count, 0L as waiting_count, true as has_changed,
               cast(left_us as bigint) as last_left_us, cast(claimed_us as bigint) as last_claimed_us, 9L as updated_us, cast(threshold as bigint) as last_place,
               cast(null as bigint) as reached_us, cast(null as {% raw %}{{ row_type('suspension') }}{% endraw %}) as suspension, cast(threshold as bigint) as newest_position, case when name = 'ended' then 60L end as ended_us,
-              cast(null as bigint) as highest_counted, cast(null as bigint) as pending_numbers, cast(array() as array<{% raw %}{{ row_type('skipped_range') }}{% endraw %}>) as skipped, cast(null as bigint) as arrived_us, cast(null as bigint) as restarted_us, cast(null as bigint) as given_up_to, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as kept_at, cast(array() as array<{% raw %}{{ row_type('moment') }}{% endraw %}>) as bypassed_at
+              cast(null as bigint) as highest_counted, cast(null as struct<position: bigint>) as compared_with, cast(null as bigint) as pending_numbers, cast(array() as array<{% raw %}{{ row_type('skipped_range') }}{% endraw %}>) as skipped, cast(null as bigint) as arrived_us, cast(null as bigint) as restarted_us, cast(null as bigint) as given_up_to, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as kept_at, cast(array() as array<{% raw %}{{ row_type('moment') }}{% endraw %}>) as bypassed_at
           from values
               ('open', 'orders', 1, 3, null, null, null, null, null),
               ('open', 'orders', 2, 1, null, null, null, null, null),

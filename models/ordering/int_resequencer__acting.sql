@@ -1,6 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
-{#- What operators do with whole sequences or with what waits in them, for the fold of int_resequencer__restarts. -#}
+{#- For the fold of int_resequencer__restarts: what operators do with whole sequences or with what waits in them, and what ends a silence. -#}
+-- depends_on: {{ ref('int_resequencer__noted') }}
 with turning as (
 
     select * from {{ ref('int_resequencer__turning') }}
@@ -15,30 +16,38 @@ drops as (
 
 actions as (
 
-    -- One row per action.
+    -- One row per action; and where sequences expire, one per sequence with all that is reported of it.
     select
         sequence_key,
-        group_key,
-        {{ event('came_at', 'action', position_of('begins_at')) }} as event
+        array({{ event('came_at', 'action', position_of('begins_at')) }}) as events,
+        cast(null as array<string>) as failing
     from turning
     union all
     select
         sequence_key,
-        group_key,
-        {{ event('came_at', "'drop'", 'from_position', to_position='to_position') }} as event
+        array({{ event('came_at', "'drop'", 'from_position', to_position='to_position') }}) as events,
+        null as failing
     from drops
+    {% if has_mode('expire_us') %}
+    union all
+    select
+        sequence_key,
+        transform(events, one -> {{ event('one.came_at', 'one.action', 'null', of_message='one.subject') }}) as events,
+        failing
+    from {{ ref('int_resequencer__noted') }}
+    {% endif %}
 
 ),
 
 final as (
 
-    -- One row per sequence that operators act on.
+    -- One row per sequence that operators act on, or of which something is reported.
     select
         sequence_key,
-        group_key,
-        collect_list(event) as events
+        array_sort(flatten(collect_list(events))) as events,
+        max(failing) as failing
     from actions
-    group by sequence_key, group_key
+    group by sequence_key
 
 )
 

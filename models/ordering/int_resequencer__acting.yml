@@ -3,21 +3,31 @@ version: 2
 models:
   - name: int_resequencer__acting
     description: >
-      One row is one sequence that operators end (terminate, close), begin again (reset) or drop messages of, with what they do as int_resequencer__restarts reads it.
+      One row is one sequence that operators end (terminate, close), begin again (reset) or drop messages of, or that expires and of which something is reported; with all that as int_resequencer__restarts reads it.
     columns:
       - name: sequence_key
         description: Hash of the order group and the sequence id.
-      - name: group_key
-        description: The sequence id.
       - name: events
-        description: Each action, in no order (row event).
+        description: Each action and each report that ends a silence, in order (row event).
+      - name: failing
+        description: Its messages of earlier runs whose failure is not settled; null if there are none.
 
 unit_tests:
   - name: int_resequencer__acting__gathers
     model: int_resequencer__acting
     description: >
-      both: is reset to 7, after 3 to 4 have been dropped.
+      both: is reset to 7, after 3 to 4 have been dropped; and its message m has failed, as f had before.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: restarts, restart: {forward: 5}, expire_after: 1s}]
     given:
+      - input: ref('int_resequencer__noted')
+        format: sql
+        rows: |
+          select
+              1L as sequence_key, array('f') as failing,
+              array(named_struct('came_at', named_struct('us', 7L, 'ingest', 1L, 'arrived_us', 7L, 'intake', 1L, 'place', 7L), 'action', 'failing', 'subject', 'm')) as events
       - input: ref('int_resequencer__turning')
         format: sql
         rows: |
@@ -29,4 +39,9 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {group_key: both, events: 'array(struct(struct(6, 1, 6, 1, 6), "reset", 7, null, null, null, null, null, struct(6, 1, 6, 1, 6), null, null, null, null, null, null), struct(struct(5, 1, 5, 1, 5), "drop", 3, null, null, null, null, 4, struct(5, 1, 5, 1, 5), null, null, null, null, null, null))'}
+        - sequence_key: 1
+          failing: 'array("f")'
+          events: >-
+            array(struct(struct(5, 1, 5, 1, 5), "drop", 3, null, null, null, null, 4, 0, null, null, struct(5, 1, 5, 1, 5), null, null, null, null, null, null),
+            struct(struct(6, 1, 6, 1, 6), "reset", 7, null, null, null, null, null, 0, null, null, struct(6, 1, 6, 1, 6), null, null, null, null, null, null),
+            struct(struct(7, 1, 7, 1, 7), "failing", null, null, null, null, null, null, 0, null, "m", struct(7, 1, 7, 1, 7), null, null, null, null, null, null))

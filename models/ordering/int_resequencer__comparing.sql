@@ -31,6 +31,15 @@ entries as (
         entries.*,
         struct(order_groups.*) as rules,
         order_groups.step,
+        case when entries.kind = 'message' then xxhash64(entries.message.body) end as body_hash,
+        case
+            when entries.kind = 'message' and order_groups.linked_by = 'span_to'
+                then {{ last_covered('entries.position', 'entries.message.linked_number') }} - entries.position
+            else 0
+        end as width,
+        case
+            when order_groups.linked_by = 'previous' then {{ as_published('entries.message.linked_number', 'order_groups.') }}
+        end as previous,
         max(case when entries.is_ordered and entries.rejected_as is null then entries.epoch end)
             over (partition by entries.sequence_key, entries.group_key) as newest_epoch,
         max(case when entries.is_ordered and entries.rejected_as is null and entries.kind = 'state' and entries.came_at is null then entries.epoch end)
@@ -47,25 +56,23 @@ gathered as (
         group_key,
         any_value(rules) as rules,
         coalesce(max(newest_epoch), 1) as newest_epoch,
+        -- Of keys with holes (previous) a total says nothing: it counts messages.
         collect_list(
             case
-                when kind in ('message', 'fill') and epoch is null
-                    then {{ event('came_at', 'kind', 'position', 'bakes_us', 'message.is_last', 'message.sequence_total', "case when kind = 'message' then xxhash64(message.body) end") }}
+                when kind in ('message', 'fill') and epoch is null then {{ event(
+                    'came_at', 'kind', 'position', 'bakes_us', 'message.is_last', "if(rules.linked_by = 'previous', null, message.sequence_total)", 'body_hash',
+                    width='width', previous='previous'
+                ) }}
             end
         ) as events,
-        collect_list(
-            case
-                when kind in ('message', 'fill') and epoch = newest_epoch
-                    then struct(position, bakes_us, case when kind = 'message' then xxhash64(message.body) end as body_hash)
-            end
-        ) as held,
+        collect_list(case when kind in ('message', 'fill') and epoch = newest_epoch then {{ as_held('', 'position', 'came_at.us') }} end)
+            as held,
         collect_list(case when kind = 'range' and epoch = newest_epoch then struct(skipped.range_start, skipped.range_end) end) as missing,
         max(case when kind = 'state' and came_at is null and epoch = newest_state then struct(position, aside.state, last.position as last_position) end) as stands,
         coalesce(max(epoch is not null), false) as has_begun
     from entries
     where is_ordered and rejected_as is null
     group by sequence_key, group_key
-    having max(kind = 'message' and epoch is null) or max(came_at is not null and kind = 'state')
 
 ),
 
@@ -76,16 +83,18 @@ numbered as (
         concat(
             gathered.events, coalesce(acting.events, array()),
             array({{ event('batch.by_the_clock', "'clock'", 'null') }})
-        ) as events
+        ) as events,
+        coalesce(acting.failing, array()) as failing
     from gathered
     cross join batch
-    left join acting on gathered.sequence_key = acting.sequence_key and gathered.group_key = acting.group_key
+    left join acting on gathered.sequence_key = acting.sequence_key
+    where size(gathered.events) > 0 or size(acting.events) > 0
 
 ),
 
 final as (
 
-    -- One row per sequence for which something new has arrived: what has, in order, and where it stands.
+    -- One row per sequence for which something has arrived, or was reported or asked: what has, in order, and where it stands.
     select
         sequence_key,
         group_key,

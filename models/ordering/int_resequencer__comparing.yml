@@ -3,7 +3,7 @@ version: 2
 models:
   - name: int_resequencer__comparing
     description: >
-      One row is one sequence whose messages are read one after the other and for which something new has arrived: what has, in order, and where it stands before that.
+      One row is one sequence whose messages are read one after the other and for which something new has arrived, or was reported or asked: what has, in order, and where it stands before that.
       int_resequencer__restarts goes over it.
     columns:
       - name: sequence_key
@@ -15,7 +15,7 @@ models:
       - name: rules
         description: What its rulesets say (int_resequencer__order_groups).
       - name: events
-        description: In order, each new message, number that is filled, action that ends or begins, and last the clock (row event).
+        description: In order, each new message, number that is filled, action, report that ends a silence, and last the clock (row event).
       - name: before
         description: How it stands before them (row comparison).
 
@@ -36,18 +36,19 @@ unit_tests:
       - input: ref('int_resequencer__order_groups')
         format: sql
         rows: |
-          select 'restarts' as order_group, true as follows, true as restarts, cast(null as bigint) as max_gap, cast(null as bigint) as reopen_after_us, 1L as step, 1L as start_position
+          select 'restarts' as order_group, true as follows, true as restarts, cast(null as bigint) as max_gap, cast(null as bigint) as reopen_after_us, 1L as step, 1L as start_position,
+              cast(null as string) as linked_by, false as is_descending, cast(null as bigint) as wrap_at, 0L as wrap_to
       - input: ref('int_resequencer__acting')
         format: sql
         rows: |
-          select 1L as sequence_key, 'acted' as group_key, array({% raw %}{{ event("named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L)", "'reset'", '7L') }}{% endraw %}) as events
+          select xxhash64('acted') as sequence_key, cast(null as array<string>) as failing, array({% raw %}{{ event("named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L)", "'reset'", '7L') }}{% endraw %}) as events
       - input: ref('int_resequencer__extended')
         format: sql
         rows: |
           select
-              kind, true as is_ordered, 1L as sequence_key, name as group_key, 'restarts' as order_group, cast(epoch as bigint) as epoch, cast(position as bigint) as position, cast(null as string) as rejected_as,
+              kind, true as is_ordered, xxhash64(name) as sequence_key, name as group_key, 'restarts' as order_group, cast(epoch as bigint) as epoch, cast(position as bigint) as position, cast(null as string) as rejected_as,
               case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end as came_at,
-              cast(at + 10 as bigint) as bakes_us, named_struct('is_last', false, 'sequence_total', cast(null as bigint), 'body', cast(null as string)) as message,
+              cast(at + 10 as bigint) as bakes_us, named_struct('is_last', false, 'sequence_total', cast(null as bigint), 'body', cast(null as string), 'linked_number', cast(null as bigint)) as message,
               named_struct('range_start', 1L, 'range_end', 1L) as skipped,
               named_struct('position', cast(null as bigint)) as last,
               named_struct('state', named_struct(
@@ -61,5 +62,5 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {group_key: carried, newest_epoch: 2, events: 'array(struct(struct(5, 1, 5, 1, 5), "message", 5, 15, false, null, 42, null, struct(5, 1, 5, 1, 5), null, null, null, null, null, null), struct(struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), "clock", null, null, null, null, null, null, struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), null, null, null, null, null, null))'}
-        - {group_key: acted, newest_epoch: 1, events: 'array(struct(struct(6, 1, 6, 1, 6), "reset", 7, null, null, null, null, null, struct(6, 1, 6, 1, 6), null, null, null, null, null, null), struct(struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), "clock", null, null, null, null, null, null, struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), null, null, null, null, null, null))'}
+        - {group_key: carried, newest_epoch: 2, events: 'array(struct(struct(5, 1, 5, 1, 5), "message", 5, 15, false, null, 42, null, 0, null, null, struct(5, 1, 5, 1, 5), null, null, null, null, null, null), struct(struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), "clock", null, null, null, null, null, null, 0, null, null, struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), null, null, null, null, null, null))'}
+        - {group_key: acted, newest_epoch: 1, events: 'array(struct(struct(6, 1, 6, 1, 6), "reset", 7, null, null, null, null, null, 0, null, null, struct(6, 1, 6, 1, 6), null, null, null, null, null, null), struct(struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), "clock", null, null, null, null, null, null, 0, null, null, struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), null, null, null, null, null, null))'}

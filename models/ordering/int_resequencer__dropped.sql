@@ -64,8 +64,8 @@ final as (
         coalesce(removed.reason, rejected_as) as rejected_as,
         bakes_from_us as bakes_us,
         case
-            when removed is not null then {{ aside(removed_at='removed.removed_at') }}
-            when kind = 'state' and size(resumed) > 0 then {{ aside(state=state_with(row_fields().sequence_state, suspended_at='cast(null as bigint)', suspended_by='cast(null as bigint)'), skipped='aside.skipped', last_key_value='aside.last_key_value') }}
+            when removed is not null then {{ aside_with(removed_at='removed.removed_at') }}
+            when kind = 'state' and size(resumed) > 0 then {{ aside_with(state=state_with(row_fields().sequence_state, suspended_at='cast(null as bigint)', suspended_by='cast(null as bigint)')) }}
             when resumes_at.us = bakes_from_us then {{ aside_with(resumes_at='resumes_at') }}
             else aside
         end as aside

@@ -78,6 +78,7 @@ final as (
             max(case when begun.kind = 'state' then begun.aside.state.first_us end),
             min(case when begun.kind = 'message' then begun.came_at.us end)
         ) + order_groups.partial_us as ends_us,
+        max(begun.aside.ends_at) as restarted_at,
         array_sort(concat(max(begun.drops), collect_list(
             case
                 when

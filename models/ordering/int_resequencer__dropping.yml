@@ -21,6 +21,8 @@ models:
         description: How many numbers of one gap are stood in for. Null if none is.
       - name: start_position
         description: The position at which it begins. Null with start auto, and where numbers may have gaps.
+      - name: restarted_at
+        description: The moment at which its epoch ends because its sender begins again; null if it does not. Nothing is dropped of it afterwards.
       - name: ends_us
         description: When it leaves in part (partial_after). Null for never.
       - name: events
@@ -55,6 +57,7 @@ unit_tests:
               named_struct('is_last', is_last, 'sequence_total', cast(total as bigint), 'body', 'b') as message, cast(null as struct<position: bigint>) as last,
               named_struct(
                   'ready_at', case when position = 3 then named_struct('us', cast(1 as bigint), 'ingest', 1L, 'arrived_us', cast(1 as bigint), 'intake', 1L, 'place', cast(1 as bigint)) end,
+                  'ends_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}),
                   'state', case when kind = 'state' then named_struct('suspended_at', 3L, 'suspended_by', 4L, 'first_us', 1L) end
               ) as aside
           from values

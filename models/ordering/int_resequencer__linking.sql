@@ -22,11 +22,12 @@ batch as (
 
 known as (
 
-    -- One row per entry. in_fold: the messages that may still have to wait. What has baked as it came does so after it has.
+    -- One row per entry. in_fold: the messages that may still have to wait. What has baked as it came does so after it has; what is held as
+    -- its sender begins again bakes then.
     select
         *,
         is_eligible and kind = 'message' and aside.ready_at is null as in_fold,
-        coalesce(case when bakes_us = came_at.us then came_at end, {{ moment_of_timer('bakes_us') }}) as bakes_at
+        coalesce(aside.closes_at, case when bakes_us = came_at.us then came_at end, {{ moment_of_timer('bakes_us') }}) as bakes_at
     from entries
 
 ),

@@ -49,7 +49,7 @@ unit_tests:
               case when name = 'carried' then named_struct('position', 7L, 'known_at', named_struct('us', cast(5 as bigint), 'ingest', 1L, 'arrived_us', cast(5 as bigint), 'intake', 1L, 'place', cast(5 as bigint))) end as last,
               case when kind = 'range' then named_struct('range_start', 1L, 'range_end', 1L, 'state', 'skipped', 'detected_us', 1L, 'blocking_us', 1L) end as skipped,
               named_struct(
-                  'ready_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}),
+                  'ready_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'closes_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}),
                   'state', case when kind = 'state' then named_struct('threshold_released_us', 2L) end,
                   'link', named_struct('linked_by', case when kind = 'message' then 'span_to' end, 'first', cast(first as bigint), 'needs', cast(first - 1 as bigint))
               ) as aside

@@ -3,7 +3,7 @@
 {#-
     When sequences start again: each opening depends on the epoch before it, so the new messages of such a sequence are read one after
     the other, by a fold. It gives the openings only; after it each epoch is ordered like a sequence of its own. For each message:
-      silence  the epoch has ended if for expire_after nothing arrived or was reported, and no failure was unsettled; or partial_after its first
+      silence  the epoch has ended if for expire_after nothing arrived or was reported, and nothing suspended it; or partial_after its first
                message
       bake     what had baked when the message arrived is ready
       follow   and so is what follows that without a gap
@@ -12,7 +12,7 @@
       follow   as above
     A message that no epoch would take (below the start, above the last number it announces, or announcing two) opens none. held: the
     messages that are not ready, at first those that the newest epoch carried over. A number may be in it twice: only its position
-    and bake time are read, and the message that arrived first bakes first, so the second changes nothing.
+    and its times are read, and the message that arrived first bakes first, so the second changes nothing.
 -#}
 {%- set fields = [
     'threshold', 'last_position', 'held', 'openings', 'begins_at', 'has_ended', 'has_begun', 'last_us', 'first_us', 'failing',
@@ -40,7 +40,7 @@ final as (
                 before_event,
                 (state, phase) -> case
                     when phase = 'silence' then {{ state_with(fields,
-                        has_ended='state.has_ended or coalesce(event.came_at.us >= least(case when size(state.failing) = 0 then state.last_us + expire_us end, state.first_us + partial_us), false)',
+                        has_ended='state.has_ended or coalesce(event.came_at.us >= least(' ~ expires_us('state.last_us') ~ ', state.first_us + rules.partial_us), false)',
                         last_us="case when event.action <> 'fill' then greatest(state.last_us, event.came_at.us) else state.last_us end"
                     ) }}
                     when phase = 'accept' and event.action in ('failing', 'settled') then {{ state_with(fields,
@@ -73,7 +73,7 @@ final as (
                         held="filter(
                             case
                                 when coalesce(event.announced_last <> state.last_position, false) then state.held
-                                else array_append(state.held, struct(event.position, event.bakes_us))
+                                else array_append(state.held, struct(event.position, event.bakes_us, case when event.action = 'message' then event.came_at.us end as came_us))
                             end,
                             waiting -> coalesce(waiting.position > state.threshold, true)
                                 and coalesce(waiting.position <= coalesce(state.last_position, event.announced_last), true)

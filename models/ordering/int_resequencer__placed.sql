@@ -43,7 +43,10 @@ known as (
         case when placed.number is not null and order_groups.wrap_at is not null then placed.number else entries.sequence_number end as sequence_number,
         entries.bakes_us + coalesce(placed.moved_to.us - entries.came_at.us, 0) as bakes_us,
         coalesce(entries.rejected_as, placed.rejected_as) as rejected_as,
-        placed.is_unconfirmed,
+        case
+            when restarts.found is not null and (order_groups.restarts or order_groups.max_gap is not null)
+                then struct(restarts.found.reference as position)
+        end as compared_with,
         order_groups.holds_whole,
         order_groups.within_us,
         order_groups.step,
@@ -76,9 +79,10 @@ counted as (
 
 final as (
 
-    -- With the moment at which its epoch ends because another begins.
+    -- With the moment at which its epoch ends because another begins. Only the newest has numbers compared with it.
     select
-        *,
+        * except (compared_with),
+        case when epoch = newest_epoch + size(openings) then compared_with end as compared_with,
         case
             when follows and epoch between newest_epoch and newest_epoch + size(openings) - 1 and openings[cast(epoch - newest_epoch as int)].opened_by = 'restart'
                 then openings[cast(epoch - newest_epoch as int)].opened_at

@@ -12,6 +12,8 @@ models:
         description: The moment at which it counts as having come; came_as is the moment at which it arrived.
       - name: opening
         description: The epoch that opens with it, or null.
+      - name: compared_with
+        description: Of the newest epoch of a sequence whose numbers are compared, the position that they are compared with after this batch. Else null.
       - name: ends_at
         description: When its epoch ends because its sender begins again, or null.
 
@@ -28,18 +30,18 @@ unit_tests:
       - input: ref('int_resequencer__order_groups')
         format: sql
         rows: |
-          select order_group, order_group = 'restarts' as follows, false as holds_whole, cast(null as bigint) as within_us, 1L as step, 1L as start_number, cast(null as bigint) as wrap_at
+          select order_group, order_group = 'restarts' as follows, order_group = 'restarts' as restarts, cast(null as bigint) as max_gap, false as holds_whole, cast(null as bigint) as within_us, 1L as step, 1L as start_number, cast(null as bigint) as wrap_at
           from values ('restarts'), ('others') as order_groups (order_group)
       - input: ref('int_resequencer__restarts')
         format: sql
         rows: |
           select 1L as sequence_key, name as group_key, 2L as newest_epoch, cast(found as struct<
               openings: array<struct<opened_at: {% raw %}{{ row_type('moment') }}{% endraw %}, begins_at: bigint, opened_by: string>>,
-              placed: array<struct<came_at: {% raw %}{{ row_type('moment') }}{% endraw %}, moved_to: {% raw %}{{ row_type('moment') }}{% endraw %}, number: bigint, rejected_as: string, is_unconfirmed: boolean>>
+              placed: array<struct<came_at: {% raw %}{{ row_type('moment') }}{% endraw %}, moved_to: {% raw %}{{ row_type('moment') }}{% endraw %}, number: bigint, rejected_as: string>>, reference: bigint
           >) as found
           from values
-              ('again', struct(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), array(struct(struct(2, 1, 2, 1, 20), struct(5, 1, 5, 1, 49), 9, null, false)))),
-              ('waits', struct(slice(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), 1, 0), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, 'awaiting_confirmation', false))))
+              ('again', struct(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), array(struct(struct(2, 1, 2, 1, 20), struct(5, 1, 5, 1, 49), 9, null)), 10)),
+              ('waits', struct(slice(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), 1, 0), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, 'awaiting_confirmation')), 1))
               as restarts (name, found)
       - input: ref('int_resequencer__extended')
         format: sql
@@ -54,8 +56,8 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {group_key: again, position: 3, epoch: 2, is_ordered: true, rejected_as: null, bakes_us: 11, ends_at: 'struct(5, 1, 5, 1, 49)'}
-        - {group_key: again, position: 9, epoch: 3, is_ordered: true, rejected_as: null, bakes_us: 15, ends_at: null}
-        - {group_key: again, position: 10, epoch: 3, is_ordered: true, rejected_as: null, bakes_us: 15, ends_at: null}
-        - {group_key: waits, position: 9, epoch: 4611686018427387904, is_ordered: false, rejected_as: awaiting_confirmation, bakes_us: 12, ends_at: null}
-        - {group_key: others, position: 1, epoch: null, is_ordered: true, rejected_as: null, bakes_us: 11, ends_at: null}
+        - {group_key: again, position: 3, epoch: 2, is_ordered: true, rejected_as: null, bakes_us: 11, ends_at: 'struct(5, 1, 5, 1, 49)', compared_with: null}
+        - {group_key: again, position: 9, epoch: 3, is_ordered: true, rejected_as: null, bakes_us: 15, ends_at: null, compared_with: 'struct(10)'}
+        - {group_key: again, position: 10, epoch: 3, is_ordered: true, rejected_as: null, bakes_us: 15, ends_at: null, compared_with: 'struct(10)'}
+        - {group_key: waits, position: 9, epoch: 4611686018427387904, is_ordered: false, rejected_as: awaiting_confirmation, bakes_us: 12, ends_at: null, compared_with: null}
+        - {group_key: others, position: 1, epoch: null, is_ordered: true, rejected_as: null, bakes_us: 11, ends_at: null, compared_with: null}

@@ -66,8 +66,7 @@ final as (
         entries.start_position,
         coalesce(max(entries.epoch), 1) as newest_epoch,
         order_groups.reopens,
-        order_groups.expire_us,
-        order_groups.partial_us,
+        struct(order_groups.expire_us, order_groups.alarm_us, order_groups.partial_us) as rules,
         array_sort(concat(flatten(array_compact(array(max(acted.events), max(thrown.events), max(noted.events)))), collect_list(
             case
                 when entries.kind in ('message', 'fill') and entries.epoch is null and entries.rejected_as is null then struct(
@@ -84,7 +83,10 @@ final as (
             max(case when entries.kind = 'state' then entries.last.position end) as last_position,
             collect_list(
                 case
-                    when entries.kind in ('message', 'fill') and entries.epoch is not null then struct(entries.position, entries.bakes_us)
+                    when entries.kind in ('message', 'fill') and entries.epoch is not null then struct(
+                        entries.position, entries.bakes_us,
+                        case when entries.kind = 'message' then coalesce(entries.aside.baking_since_us, entries.came_at.us) end as came_us
+                    )
                 end
             ) as held,
             cast(array() as array<{{ row_type('moment') }}>) as openings,
@@ -118,7 +120,7 @@ final as (
         and {{ 'not order_groups.follows' if has_mode('follows') else 'true' }}
     group by
         entries.sequence_key, entries.group_key, entries.start_position,
-        order_groups.kernel, order_groups.reopens, order_groups.expire_us, order_groups.partial_us, order_groups.step
+        order_groups.kernel, order_groups.reopens, order_groups.expire_us, order_groups.alarm_us, order_groups.partial_us, order_groups.step
     having max(entries.kind = 'message' and entries.epoch is null) or max(acted.events is not null)
 
 )

@@ -18,8 +18,8 @@ models:
         description: The newest epoch of earlier runs, 1 before the first.
       - name: reopens
         description: Whether it begins again by itself (reopen).
-      - name: expire_us
-        description: After so many microseconds without an arrival it ends. Null for never.
+      - name: rules
+        description: After how many microseconds a silence ends it (expire_us), a gap suspends it (alarm_us), and it leaves in part (partial_us). Null for never.
       - name: events
         description: >
           In order of came_at: each new message or filled number (action message or fill) with its position, bakes_us, the last number it announces, whether it contradicts
@@ -37,7 +37,7 @@ unit_tests:
       - input: ref('int_resequencer__order_groups')
         format: sql
         rows: |
-          select order_group, 'contiguous' as kernel, order_group = 'reopens' as reopens, 1L as step, 9L as expire_us, 30L as partial_us
+          select order_group, 'contiguous' as kernel, order_group = 'reopens' as reopens, 1L as step, 9L as expire_us, 5L as alarm_us, 30L as partial_us
           from values ('reopens'), ('closes') as order_groups (order_group)
       - input: ref('int_resequencer__turning')
         format: sql
@@ -68,7 +68,7 @@ unit_tests:
               named_struct('is_last', is_last, 'sequence_total', cast(total as bigint)) as message, case when position = 8 then 'duplicate' end as rejected_as,
               case when kind = 'state' then named_struct('position', 3L) end as last,
               case when kind = 'state' then named_struct(
-                  'state', named_struct('begins_at', 1L, 'closed_us', case when name = 'acted' then 5L end, 'updated_us', 4L, 'gate', named_struct('last_activity_us', cast(null as bigint)), 'first_us', 3L)
+                  'baking_since_us', cast(null as bigint), 'state', named_struct('begins_at', 1L, 'closed_us', case when name = 'acted' then 5L end, 'updated_us', 4L, 'gate', named_struct('last_activity_us', cast(null as bigint)), 'first_us', 3L)
               ) end as aside
           from values
               ('new', 'message', null, 3, 2, null, 2),
@@ -90,6 +90,6 @@ unit_tests:
       format: dict
       rows:
         - {group_key: new, newest_epoch: 1, reopens: true, events: 'array(struct(struct(1, 1, 1, 1, 1), "message", 1, 11, 2, false, false, null, null), struct(struct(2, 1, 2, 1, 2), "message", 3, 12, 2, false, true, null, null), struct(struct(3, 1, 3, 1, 3), "message", 2, 13, 2, true, false, null, null), struct(struct(4, 1, 4, 1, 4), "fill", 4, 14, null, false, true, null, null))', before: 'struct(null, null, array(), array(), 1, false, false, null, null, array())'}
-        - {group_key: carried, newest_epoch: 4, reopens: true, events: 'array(struct(struct(9, 1, 9, 1, 9), "message", 1, 19, null, false, false, null, null))', before: 'struct(2, 3, array(struct(5, 11)), array(), 1, false, true, 4, 3, array())'}
+        - {group_key: carried, newest_epoch: 4, reopens: true, events: 'array(struct(struct(9, 1, 9, 1, 9), "message", 1, 19, null, false, false, null, null))', before: 'struct(2, 3, array(struct(5, 11, 1)), array(), 1, false, true, 4, 3, array())'}
         - {group_key: acted, newest_epoch: 1, reopens: false, events: 'array(struct(struct(6, 1, 6, 1, 6), "reset", 7, null, null, true, true, null, null))', before: 'struct(2, 3, array(), array(), 1, true, true, 4, 3, array())'}
-        - {group_key: thrown, newest_epoch: 1, reopens: true, events: 'array(struct(struct(6, 1, 6, 1, 6), "drop", 2, null, null, true, true, 4, null), struct(struct(9, 1, 9, 1, 9), "message", 1, 19, null, false, false, null, null))', before: 'struct(null, null, array(struct(3, 11)), array(), 1, false, true, null, null, array())'}
+        - {group_key: thrown, newest_epoch: 1, reopens: true, events: 'array(struct(struct(6, 1, 6, 1, 6), "drop", 2, null, null, true, true, 4, null), struct(struct(9, 1, 9, 1, 9), "message", 1, 19, null, false, false, null, null))', before: 'struct(null, null, array(struct(3, 11, 1)), array(), 1, false, true, null, null, array())'}

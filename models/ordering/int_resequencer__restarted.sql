@@ -26,9 +26,10 @@ spread as (
 
 final as (
 
+    -- With start: auto what opens an epoch bakes as it comes: below the lowest number of 64 bits there is none to be passed over.
     select
         * except (
-            kind, follows, epoch_before, newest_epoch, openings, opening, came_as, is_unconfirmed, holds_whole, within_us, step, start_number, ends_at, added,
+            kind, follows, epoch_before, newest_epoch, openings, opening, came_as, compared_with, holds_whole, within_us, step, start_number, ends_at, added,
             is_new, position, sequence_number, bakes_us, dedupe_id, rejected_as, skipped, message, aside
         ),
         added as kind,
@@ -54,9 +55,12 @@ final as (
         case
             when not coalesce(follows, false) then aside
             when added = kind then {{ aside_with(
-                came_as='case when came_as <> came_at then came_as end', is_unconfirmed='is_unconfirmed', ends_at='ends_at',
+                came_as='case when came_as <> came_at then came_as end', compared_with='compared_with', ends_at='ends_at',
                 session_end_us="case when rejected_as = 'awaiting_confirmation' then came_at.us + within_us end",
-                closes_at="case when kind = 'message' and not holds_whole and coalesce(bakes_us > ends_at.us, true) then ends_at end"
+                closes_at="case
+                    when start_position is null and opening.opened_by in ('restart', 'behind') then came_at
+                    when kind = 'message' and not holds_whole and coalesce(bakes_us > ends_at.us, true) then ends_at
+                end"
             ) }}
             when added = 'range' then {{ aside() }}
             when start_position is null then {{ aside(state=head_that_begins('null', first_number=number_at('opening.begins_at'), threshold=number_at('try_subtract(opening.begins_at, 1)'))) }}

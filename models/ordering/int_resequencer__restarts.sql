@@ -5,18 +5,21 @@
     compared with the highest of their epoch (max_gap), counters that wrap and begin again, repeats after an end (reopen_after). One after
     the other, by a fold; after it each epoch is ordered like a sequence of its own. For each event, first the candidate, if it waits no
     longer (resolve), and then the event itself (turn) is the subject of these phases:
-      bake, follow, complete   what had baked by then is ready, and what follows that; the epoch has ended, by its last number or by silence
+      bake, follow, expire     what had baked by then is ready, and what follows that; the epoch has ended, by its last number or by silence
       number, measure          where a counter has got to; what the message is in its epoch, and whether it opens another
       open                     it does, or it becomes a candidate
       number, measure, accept  it is held in the epoch it belongs to; what an operator drops is not any more
-      follow, complete         as above
+      follow, complete         as above; its silence is over
     held: the messages that are not ready (with hold: all), at first those that the newest epoch carried over.
 -#}
 {%- set fields, event_fields, nothing = row_fields().comparison, row_fields().event, 'cast(null as ' ~ row_type('event') ~ ')' %}
-{%- set phases = ['bake', 'follow', 'complete', 'number', 'measure', 'open', 'number', 'measure', 'accept', 'follow', 'complete'] %}
+{%- set phases = ['bake', 'follow', 'expire', 'number', 'measure', 'open', 'number', 'measure', 'accept', 'follow', 'complete'] %}
 {%- set compared_with = 'coalesce(state.reference, state.begins_at)' %}
-{%- set is_named = 'waiting.position between state.subject.position and state.subject.to_position' -%}
-{%- set is_dropped = is_named ~ ' and coalesce(waiting.position > state.threshold, true)' %}
+{%- set reach = 'state.subject.number + state.subject.width' %}
+{%- set active_us = "if(event.action in ('fill', 'clock'), state.last_us, greatest(state.last_us, event.came_at.us))" %}
+{%- set has_lasted = "phase = 'expire' and " ~ moment_of_timer('state.last_us + rules.expire_us') ~ ' < state.subject.stands_at' %}
+{#- Whether a gap is too large to be stood in for, and so suspends its sequence, is not known here: no silence ends those. -#}
+{%- set may_expire = 'state.ended_us is null and state.has_begun and rules.max_stand_ins is null' %}
 {#- Each step of a fold copies all of its state: what is only added to it is gathered part by part. -#}
 {%- set in_parts = 'transform(sequence(0, size(events) div 128), place -> slice(events, 128 * place + 1, 128))' %}
 {%- set as_total = 'try_add(state.begins_at, state.subject.total - 1)' %}
@@ -31,7 +34,7 @@ with comparing as (
 
 final as (
 
-    -- One row per such sequence: its newest epoch, the moments at which others open, and what is to be said of single messages.
+    -- One row per such sequence: its newest epoch, the moments at which others open, what is to be said of single messages, its highest.
     select
         sequence_key,
         group_key,
@@ -47,48 +50,46 @@ final as (
                     before_event,
                     (state, phase) -> case
                         when phase = 'resolve' and state.candidate is not null
-                            and (coalesce(state.stops_us <= event.came_at.us, false) or event.action not in ('fill', 'clock'))
+                            and (coalesce(state.stops_us <= event.came_at.us, false) or event.action in ('message', 'terminate', 'close', 'reset'))
                             then {{ state_with(fields, candidate=nothing, subject=candidate_as_subject(event_fields)) }}
                         when phase = 'turn' then {{ state_with(fields, subject=row_with('event', event_fields, judged_as="case when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind') then 'confirmed' end")) }}
-                        when phase = 'end' then {{ state_with(fields, subject=nothing,
-                            last_us="case when event.action in ('fill', 'clock') then state.last_us else greatest(state.last_us, event.came_at.us) end",
+                        when phase = 'end' then {{ state_with(fields, subject=nothing, last_us=active_us,
                             arrived_us="case when event.action = 'message' or (event.action = 'reset' and state.has_begun) then greatest(state.arrived_us, event.came_at.us) else state.arrived_us end",
-                            stops_us="case when state.candidate is not null then least(
-                                state.candidate.came_at.us + rules.within_us, " ~ completes_us() ~ ",
-                                case when state.ended_us is null and state.has_begun then greatest(state.last_us, event.came_at.us) + rules.expire_us end
-                            ) end"
+                            stops_us='case when state.candidate is not null then least(
+                                state.candidate.came_at.us + rules.within_us, ' ~ completes_us() ~ ', case when ' ~ may_expire ~ ' then ' ~ expires_us(active_us) ~ ' end
+                            ) end'
                         ) }}
                         when state.subject is null then state
-                        when phase = 'bake' then {{ state_with(fields, threshold="greatest(state.threshold, array_max(transform(
-                            filter(state.held, waiting -> " ~ moment_of_timer('waiting.bakes_us') ~ " < state.subject.stands_at), waiting -> waiting.position
-                        )))") }}
+                        when phase = 'bake' then {{ state_with(fields, threshold=with_value(
+                            'up_to', 'array_max(filter(state.held, waiting -> ' ~ moment_of_timer('waiting.bakes_us') ~ ' < state.subject.stands_at).first)',
+                            'greatest(state.threshold, array_max(filter(state.held, waiting -> waiting.first <= up_to).position))'
+                        )) }}
                         when phase = 'follow' then {{ state_with(fields, threshold="aggregate(
-                            array_sort(transform(state.held, waiting -> waiting.position)), state.threshold,
-                            (threshold, position) -> case when position = coalesce(try_add(threshold, 1), case when threshold is null then state.begins_at end) then position else threshold end
+                            array_sort(transform(state.held, waiting -> struct(waiting.follows_from, waiting.position))), state.threshold,
+                            (threshold, one) -> if(one.follows_from is null or one.follows_from <= if(threshold is null, state.begins_at, try_add(threshold, 1)), greatest(threshold, one.position), threshold)
                         )") }}
-                        when phase = 'complete' then {{ state_with(fields, ended_us='coalesce(state.ended_us, least(
+                        when phase in ('expire', 'complete') then {{ state_with(fields, last_us='if(' ~ has_lasted ~ ', null, state.last_us)', ended_us='coalesce(state.ended_us, least(
                             case when state.threshold >= state.last_position then least(' ~ completes_us() ~ ', state.subject.stands_at.us) end,
-                            case when state.has_begun and ' ~ moment_of_timer('state.last_us + rules.expire_us') ~ ' < state.subject.stands_at then state.last_us + rules.expire_us end
+                            case when ' ~ has_lasted ~ ' and ' ~ may_expire ~ ' then ' ~ expires_us('state.last_us') ~ ' end
                         ))') }}
                         when phase = 'number' then {{ state_with(fields, subject=row_with('state.subject', event_fields,
                             number="case when state.subject.action = 'message' then " ~ extended_number('state.subject.position', compared_with) ~ ' else state.subject.position end')) }}
                         when phase = 'measure' then {{ state_with(fields, subject=row_with('state.subject', event_fields,
-                            announced='coalesce(case when state.subject.is_last then state.subject.number end, ' ~ as_total ~ ')',
-                            is_refused='coalesce(state.subject.number < state.begins_at, false) or coalesce(state.subject.is_last and ' ~ as_total ~ ' <> state.subject.number, false)
-                                or coalesce(case when state.subject.is_last then state.subject.number else ' ~ as_total ~ ' end <> state.last_position, false)
-                                or coalesce(state.subject.number > state.last_position, false)
-                                or ' ~ is_beyond('state.subject.number', compared_with, 'rules.max_gap'),
+                            announced='coalesce(case when state.subject.is_last then ' ~ reach ~ ' end, ' ~ as_total ~ ')',
+                            is_refused='coalesce(' ~ reach ~ ' < state.begins_at or ' ~ reach ~ ' > state.last_position or (state.subject.is_last and ' ~ as_total ~ ' <> ' ~ reach ~ ')
+                                or if(state.subject.is_last, ' ~ reach ~ ', ' ~ as_total ~ ') <> state.last_position, false) or ' ~ is_beyond('state.subject.number', compared_with, 'rules.max_gap'),
                             is_too_far=is_beyond('state.subject.number', compared_with, 'rules.max_gap'),
                             opens=opened_by()
                         )) }}
                         when phase = 'open' and state.subject.action in ('terminate', 'close') then {{ state_with(fields,
-                            ended_us='coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end)') }}
+                            ended_us='coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end)', failing='slice(state.failing, 1, 0)') }}
                         when phase = 'open' and state.subject.opens = 'candidate' then {{ state_with(fields, candidate='state.subject', subject=nothing) }}
                         when phase = 'open' and state.subject.opens is not null then {{ begun_epoch(fields, event_fields) }}
-                        when phase = 'accept' and state.subject.action = 'drop' then {{ state_with(fields,
-                            held='filter(state.held, waiting -> not (' ~ is_dropped ~ ' and waiting.body_hash is not null))',
-                            came='filter(state.came, number -> not exists(state.held, waiting -> waiting.position = number and ' ~ is_dropped ~ '))'
-                        ) }}
+                        when phase = 'accept' and state.subject.action = 'drop' then {{ without_the_dropped(fields) }}
+                        when phase = 'accept' and state.subject.action in ('failing', 'settled') then {{ state_with(fields, failing="if(
+                            event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
+                            array_union(state.failing, array(event.of_message)), array_remove(state.failing, event.of_message)
+                        )") }}
                         when phase = 'accept' and state.subject.action in ('message', 'fill') then {{ accepted(fields) }}
                         else state
                     end
@@ -101,9 +102,10 @@ final as (
                     when after.candidate is null then after.placed
                     else array_append(after.placed, struct(
                         after.candidate.came_at as came_at, after.candidate.came_at as moved_to, after.candidate.position as number,
-                        'awaiting_confirmation' as rejected_as, false as is_unconfirmed
+                        'awaiting_confirmation' as rejected_as
                     ))
-                end as placed
+                end as placed,
+                after.reference
             )
         ) as found
     from comparing

@@ -68,7 +68,7 @@ final as (
                     ) }}
                     when phase <> 'accept' then state
                     when event.action = 'drop' then case
-                        when coalesce(event.came_at.us >= ends_us, false) or not exists(state.held, waiting -> {{ is_hit }}) then state
+                        when coalesce(event.came_at.us >= ends_us or event.came_at > restarted_at, false) or not exists(state.held, waiting -> {{ is_hit }}) then state
                         else {{ state_with(fields,
                             held='filter(state.held, waiting -> not (' ~ is_hit ~ '))',
                             removed="concat(state.removed, flatten(transform(

@@ -37,6 +37,7 @@ unit_tests:
         rows: |
           select
               1L as sequence_key, name as group_key, 1L as epoch, true as is_contiguous, name = 'replaces' as replaces, case when name in ('suspended', 'filled', 'beyond') then 2L end as max_stand_ins, 1L as start_position, cast(null as bigint) as ends_us,
+              cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as restarted_at,
               -- An event is: action, when, position (of a drop, from and to), and then last (the last number it announces).
               transform(events, one -> named_struct(
                   'came_at', named_struct('us', cast(split_part(one, ' ', 2) as bigint), 'ingest', 1L, 'arrived_us', cast(split_part(one, ' ', 2) as bigint), 'intake', 1L, 'place', cast(split_part(one, ' ', 2) as bigint)), 'action', split_part(one, ' ', 1),

@@ -11,7 +11,8 @@ with leaving as (
 counted as (
 
     -- One row per entry, with the places that the epochs before it have taken: what their states say, which is of all epochs up to
-    -- theirs, and what takes a place in this run. The state of an epoch that has taken places says so itself.
+    -- theirs, and what takes a place in this run. The state of an epoch that has taken places says so itself. What would leave as a whole
+    -- only after its sender has begun again takes none.
     select
         *,
         case
@@ -21,7 +22,8 @@ counted as (
                 + coalesce(
                     sum(
                         case
-                            when kind = 'message' and is_released and holds_whole then 1 + stand_ins
+                            when kind = 'message' and is_released and holds_whole and coalesce(leaves_at < aside.ends_at, true)
+                                then 1 + stand_ins
                             when kind = 'message' and is_ready and not holds_whole and aside.ready_at is null then 1 + stand_ins
                         end
                     ) over epochs_before, 0

@@ -25,8 +25,9 @@ unit_tests:
         rows: |
           select
               1L as sequence_key, name as group_key, cast(epoch as bigint) as epoch, kind, id, is_ready, is_released, name = 'whole' as holds_whole,
-              cast(stand_ins as bigint) as stand_ins, cast(place as bigint) as release_position,
+              cast(stand_ins as bigint) as stand_ins, cast(place as bigint) as release_position, named_struct('us', 9L) as leaves_at,
               named_struct(
+                  'ends_at', case when id = 'gives_way' then named_struct('us', 8L) end,
                   'state', case when kind = 'state' then named_struct('last_position', 4L) end,
                   'ready_at', case when given_place is not null then named_struct('us', 1L) end, 'release_position', cast(given_place as bigint)
               ) as aside
@@ -40,6 +41,7 @@ unit_tests:
               ('each', 3, 'message', 'given_a_place', true, false, 0, 6, 6),
               ('whole', 1, 'message', 'released', true, true, 0, 1, null),
               ('whole', 1, 'message', 'ready', true, false, 0, 2, null),
+              ('whole', 1, 'message', 'gives_way', true, true, 0, 3, null),
               ('whole', 2, 'message', 'first', true, true, 0, 1, null)
               as entries (name, epoch, kind, id, is_ready, is_released, stand_ins, place, given_place)
     expect:
@@ -55,4 +57,5 @@ unit_tests:
         each,3,given_a_place,6
         whole,1,released,1
         whole,1,ready,2
+        whole,1,gives_way,3
         whole,2,first,2

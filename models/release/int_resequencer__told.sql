@@ -116,8 +116,7 @@ final as (
         order_groups.max_attempts,
         order_groups.retry_us,
         order_groups.expire_us,
-        coalesce(if(order_groups.reopens, null, order_groups.alarm_us), if(order_groups.max_stand_ins > 0, order_groups.bake_us, null))
-            as suspends_us
+        coalesce(order_groups.alarm_us, if(order_groups.max_stand_ins > 0, order_groups.bake_us, null)) as suspends_us
     from beside
     left join order_groups on beside.order_group = order_groups.order_group
     where

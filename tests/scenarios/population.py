@@ -23,10 +23,12 @@ from tests.oracle.strategies import (
     claimed_rulesets,
     crowded_rulesets,
     drops,
+    far_ahead_rulesets,
     fifo_rulesets,
     gap_rulesets,
     landings,
     last_flags,
+    linked_restarting_rulesets,
     linked_rulesets,
     more_crowded_rulesets,
     paired_rulesets,
@@ -159,6 +161,8 @@ MODES: dict[str, st.SearchStrategy[Ruleset]] = {
     "epochs": reopening_rulesets(),
     "restarts": restarting_rulesets(),
     "linked": st.one_of(linked_rulesets(), linked_rulesets(), ticking(linked_rulesets())),
+    "linked_restarts": linked_restarting_rulesets(),
+    "dropped_restarts": st.one_of(restarting_rulesets(), restarting_rulesets(), far_ahead_rulesets().filter(lambda r: r.heartbeat_us is None)),
     "advised": advised_rulesets(),
     "taken": st.one_of(
         replacing_rulesets(), ticking(replacing_rulesets()), partial_rulesets(), partial_rulesets(), gap_rulesets(),
@@ -188,7 +192,9 @@ def sequences(draw: st.DrawFn, mode: str, rulesets: list[Ruleset], run_count: in
             continue
         landed[draw(st.integers(0, run_count - 1))].append(message)
     dropped: list[list[Drop]] = [[] for _ in range(run_count)]
-    for drop in draw(drops(ruleset)) if mode == "taken" and has_numbers(ruleset) else []:
+    for drop in (
+        draw(drops(ruleset)) if mode in ("taken", "dropped_restarts") and has_numbers(ruleset) else []
+    ):
         dropped[draw(st.integers(0, run_count - 1))].append(drop)
     return Sequence(ruleset, tuple(map(tuple, landed)), tuple(map(tuple, dropped)))
 

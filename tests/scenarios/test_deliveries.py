@@ -648,8 +648,13 @@ UNFILLED: dict[str, tuple[dict[str, Any], str | None, str | None]] = {
         "with previous no action gives up numbers that have not come",
         "with previous no action drops what waits",
     ),
-    "near": ({"max_gap": 50}, None, "with max_gap no action drops what waits"),
-    "again": ({"restart": {"backward": 9}}, None, "with restart no action drops what waits"),
+    "near": ({"max_gap": 50}, None, None),
+    "stands": (
+        {"max_gap": 50, "on_gap": "stand_in", "bake_time": "10m"},
+        None,
+        "with max_gap and on_gap: stand_in no action drops what waits",
+    ),
+    "again": ({"restart": {"backward": 9}}, None, None),
     "timed": ({"session_timeout": "60s"}, NO_SEQUENCE, NO_SEQUENCE),
 }  # fmt: skip
 

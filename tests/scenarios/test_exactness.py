@@ -38,6 +38,8 @@ COUNTS = {
     "restarts": 150,
     "pairs": 300,
     "linked": 250,
+    "linked_restarts": 300,
+    "dropped_restarts": 400,
     "every": 300,
 }
 
@@ -98,7 +100,9 @@ def test_every_run_agrees_with_the_oracle(project: Project, mode: str, number: i
 def test_all_modes_at_once_agree_with_the_oracle(project: Project) -> None:
     """The short form for all modes but the plain ones: Spark plans each run of them for most of a minute."""
     clocks = CLOCKS_OF_MODES[::2]
-    run_and_compare(project, draw_sequences("every", COUNTS["every"], len(clocks), 1), clocks)
+    drawn = {"every": COUNTS["every"], "linked_restarts": 50}
+    population = [one for mode, count in drawn.items() for one in draw_sequences(mode, count, len(clocks), 1)]
+    run_and_compare(project, population, clocks)
 
 
 @pytest.mark.long

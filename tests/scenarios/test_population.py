@@ -36,6 +36,11 @@ MEETS = {
         "conflicting_duplicate", "after_last", "last_conflict", "before_start", "invalid_key", "passed over", "wrapped",
         "counted down", "waiting_for_predecessor",
     },
+    "linked_restarts": ORDER | {
+        "before_start", "awaiting_confirmation", "too_far_ahead", "begun anew", "begun anew in one run", "passed over", "counted down", "wrapped",
+        "invalid_key", "after_last", "last_conflict",
+    },
+    "dropped_restarts": ORDER | {"dropped", "awaiting_confirmation", "too_far_ahead", "begun anew", "suspended", "wrapped"},
     "every": ORDER | {
         "overflow", "claimed", "session_open", "due at the next tick", "suspended", "stood in", "passed over",
         "counted down", "baking", "waiting_for_predecessor", "begun anew", "in two parts", "grouped by a template",

@@ -13,6 +13,8 @@ SILENT: dict[str, Any] = {"expire_after": "20s", "reopen": True}
 FIELDS: dict[str, dict[str, Any]] = {
     "waits": {"delivery": "acknowledged"}, "quiet": {}, "tried": {"on_failure": "dead_letter", "max_attempts": 2},
     "wraps": {"wrap_at": 16, "start": 14}, "down": {"order": "descending", "start": 9, "delivery": "acknowledged"},
+    "gaps": {"on_gap": "suspend", "bake_time": "5s"},
+    "restarts": {"on_gap": "suspend", "bake_time": "5s", "restart": {"backward": 9}, "delivery": "acknowledged"},
 }  # fmt: skip
 RULESETS = [
     {"name": name, "match": {"properties": [{"rule": f"^{name}$"}]}, **SILENT, **fields}
@@ -39,9 +41,19 @@ HAPPENS: list[tuple[int, str, str, str, int]] = [
     (0, "down", "skipped", "message", 9), (3, "down", "skipped", "message", 8), (5, "down", "skipped", "failed", 9), (20, "down", "skipped", "skip", 9), (45, "down", "skipped", "message", 9),
     # Of a counter that wraps, what is given up is an extended number.
     (0, "wraps", "counter", "message", 14), (1, "wraps", "counter", "message", 0), (10, "wraps", "counter", "skip", 15),
+    # A gap that suspends a sequence keeps it from expiring; once that is filled it expires.
+    (0, "gaps", "gapped", "message", 1), (1, "gaps", "gapped", "message", 3), (50, "gaps", "gapped", "message", 2), (80, "gaps", "gapped", "message", 1),
+    # All of it holds where numbers are compared, too.
+    (0, "restarts", "compared gap", "message", 1), (1, "restarts", "compared gap", "message", 3), (2, "restarts", "compared gap", "delivered", 1),
+    (50, "restarts", "compared gap", "skip", 2),
+    (0, "restarts", "compared held", "message", 1), (5, "restarts", "compared held", "failed", 1), (50, "restarts", "compared held", "message", 2),
+    (62, "restarts", "compared held", "resume", 1), (65, "restarts", "compared held", "delivered", 1), (90, "restarts", "compared held", "message", 1),
+    (0, "restarts", "compared told", "message", 1), (15, "restarts", "compared told", "delivered", 1), (30, "restarts", "compared told", "message", 2),
 ]  # fmt: skip
 RELEASED = [
-    ("again", 1, 1, 0), ("again", 2, 1, 30), ("counter", 1, 14, 0), ("counter", 1, 16, 10), ("ended", 1, 1, 0), ("ended", 2, 1, 12), ("ended", 3, 1, 45),
+    ("again", 1, 1, 0), ("again", 2, 1, 30), ("compared gap", 1, 1, 0), ("compared gap", 1, 3, 50), ("compared held", 1, 1, 0), ("compared held", 1, 2, 65),
+    ("compared held", 2, 1, 90), ("compared told", 1, 1, 0), ("compared told", 1, 2, 30), ("counter", 1, 14, 0), ("counter", 1, 16, 10), ("ended", 1, 1, 0), ("ended", 2, 1, 12),
+    ("ended", 3, 1, 45), ("gapped", 1, 1, 0), ("gapped", 1, 2, 50), ("gapped", 1, 3, 50), ("gapped", 2, 1, 80),
     ("given up", 1, 1, 0), ("given up", 1, 3, 30), ("given up", 1, 4, 30), ("held", 1, 1, 0), ("held", 1, 2, 65), ("resent", 1, 1, 0), ("resent", 2, 1, 50),
     ("silent", 1, 1, 0), ("silent", 2, 1, 30), ("skipped", 1, 8, 20), ("skipped", 1, 9, 0), ("skipped", 2, 9, 45), ("told", 1, 1, 0), ("told", 1, 2, 30),
     ("twice", 1, 1, 0), ("twice", 2, 1, 75),
