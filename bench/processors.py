@@ -33,6 +33,7 @@ with open(sys.argv[1], "a", buffering=1) as log:
     for line in sys.stdin:
         message = json.loads(line)
         log.write(json.dumps([time.time(), message["sequence_id"], message["sequence_number"]]) + "\\n")
+        assert message["body"], "a message without its contents"
         print(json.dumps({"outcome": "delivered"}), flush=True)
 """
 
@@ -58,9 +59,14 @@ def handing_on(lake: Lake, rounds: int) -> list[Measure]:
         measured = [tuple(times.values()) for times in in_rounds(sides, rounds)]
     many = f"{PROCESSORS} processors, {SESSIONS:,} sessions of {MESSAGES} messages, acknowledged"
     one = "from a session's message to its next, beside `make follow`"
+    to_next = Measure(
+        "p-next", one, "a processor alone", None, [(own, alone) for _, _, alone, own in measured]
+    )
+    to_next.note, to_next.must_end_well = "alone it is to take less than a second", True
+    to_next.has_failed = statistics.median(alone for _, alone in to_next.pairs) >= 1
     return [
         Measure("p", many, "none waits for another", 3.0, [(own, other) for own, other, _, _ in measured]),
-        Measure("p-next", one, "a processor alone", None, [(own, alone) for _, _, alone, own in measured]),
+        to_next,
     ]
 
 

@@ -37,7 +37,7 @@ models:
         description: Since when that processor has it (UTC).
       - name: renewed_at
         data_type: timestamp
-        description: When the lease was last renewed; leased_at before the first time (UTC).
+        description: When the lease was last renewed; leased_at before the first time; expires_at once it is given back with all outcomes written (UTC).
       - name: expires_at
         data_type: timestamp
         description: 'When the lease ends unless it is renewed; of one given back, when that was (UTC). From then on the session is free.'

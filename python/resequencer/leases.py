@@ -27,6 +27,7 @@ _CONFLICT = re.compile(r"\[DELTA_(?:CONCURRENT_\w+|METADATA_CHANGED|PROTOCOL_CHA
 _FORGET_US = 86_400_000_000
 
 # A change applies only to the lease it was made for: a renewal to one that lives, a new one where none does.
+# One that ends at `now` is given back, and only then is renewed_at the same as expires_at.
 _CHANGE = """
     merge into {leases} as leases
     using {changes} as changes
@@ -38,7 +39,7 @@ _CHANGE = """
         processor = changes.processor,
         token = changes.token,
         leased_at = if(changes.token = changes.known_token, leases.leased_at, timestamp_micros({now})),
-        renewed_at = if(changes.expires_us > {now}, timestamp_micros({now}), leases.renewed_at),
+        renewed_at = if(changes.expires_us >= {now}, timestamp_micros({now}), leases.renewed_at),
         expires_at = timestamp_micros(changes.expires_us)
     when not matched and changes.known_token is null then insert (
         ruleset, sequence_id, processor, token, leased_at, renewed_at, expires_at

@@ -12,7 +12,7 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime, timedelta
 from itertools import islice
@@ -41,17 +41,23 @@ from resequencer.leases import (
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 _NOTHING = {"message_type": None, "properties": None, "body": None}
-"""The contents of a message that has been forgotten."""
+"""The contents of a released message that has been forgotten."""
+
+REDELIVERED = "redelivered: a lease had ended before its outcome was written"
+"""In the `detail` of an outcome, where the same attempt may have been handed on before."""
 
 _RENEWALS = 3
 """So many times a lease is renewed before it would end: two may fail or be late."""
 
 _PLANS = 12
-"""So many times others may have been first to lease all that was found free."""
+"""So many times others may have been first: to lease all that was found free, or to release what was held."""
 
 
 _Key = tuple[str, str]
 """Order group and sequence: what tells lines apart."""
+
+_Place = tuple[str, str, str, int]
+"""Ruleset, sequence, message and place: what tells messages apart."""
 
 _Attempt = tuple[str, str, str, int, int]
 """Ruleset, sequence, message, place and attempt: what tells attempts apart."""
@@ -84,6 +90,8 @@ class Message:
     properties: dict[str, str] | None
     body: str | None
     lease_token: int
+    redelivered: bool = False
+    """Whether it may have been handed on before, by a processor that wrote no outcome."""
 
     @property
     def session(self) -> Session:
@@ -128,6 +136,9 @@ class Processor:
         self._unwritten: list[Delivery] = []
         self._unwritten_lines: set[_Key] = set()
         self._given: dict[_Attempt, tuple[_Key, Line[Message], Place[Message]]] = {}
+        self._unreported: set[_Attempt] = set()
+        # Of sessions that were not given back: up to which place their last holder may have handed on.
+        self._in_doubt: dict[Session, int] = {}
         self._clock = (0, 0.0, 0.0)
         self._since: datetime | None = None
         self._reported_us = 0
@@ -187,13 +198,20 @@ class Processor:
             if is_young and not taken and ours == self.sessions:
                 return self.sessions
             changes = {
-                session: Change(*session, token, token, now_us + self._us if session in ours else now_us)
+                session: Change(
+                    *session,
+                    token,
+                    token,
+                    now_us + self._us if session in ours else self._end(session, now_us),
+                )
                 for session, token in self._tokens.items()
             }
-            for session, known in taken.items():
+            for session, last in taken.items():
                 # Grows even where the session's last lease has been forgotten; one that ended may be ours.
-                token = now_us if known is None else max(known + 1, now_us)
-                changes[session] = Change(*session, known, token, now_us + self._us)
+                token = now_us if last["token"] is None else max(last["token"] + 1, now_us)
+                changes[session] = Change(*session, last["token"], token, now_us + self._us)
+                if last["in_doubt_up_to"] is not None:
+                    self._in_doubt[session] = last["in_doubt_up_to"]
             self._held(self._leases.change(changes.values(), now_us), self._clock[1])
             if self._tokens or not taken:
                 break
@@ -230,14 +248,16 @@ class Processor:
         self.flush()
         if not self._tokens:
             return []
-        rows = (
-            self._asked(NEXT)
-            .join(self._leased(), ["ruleset", "sequence_id"])
-            .orderBy("ruleset", "sequence_id", "release_position")
-            .limit(limit)
-            .collect()
+        _, messages = self._with_contents(
+            lambda: (
+                self._asked(NEXT)
+                .join(self._leased(), ["ruleset", "sequence_id"])
+                .orderBy("ruleset", "sequence_id", "release_position")
+                .limit(limit)
+            )
         )
-        return self._with_contents(rows)
+        self._unreported.update(map(_attempt, messages))
+        return messages
 
     def hand_on(self, limit: int = 1000) -> Iterator[Message]:
         """What there is to hand on in its sessions, one message after the other.
@@ -276,6 +296,7 @@ class Processor:
                 if message is not None and self.holds(message):
                     found = True
                     self._given[_attempt(message)] = key, line, place
+                    self._unreported.add(_attempt(message))
                     yield message
 
     def holds(self, message: Message) -> bool:
@@ -309,6 +330,11 @@ class Processor:
             key, line, place = given
             self._unwritten_lines.add(key)
             line.settle(place, outcome)
+        self._unreported.discard(_attempt(message))
+        if message.redelivered:
+            detail = f"{detail} ({REDELIVERED})" if detail else REDELIVERED
+            if self._in_doubt.get(message.session) == message.release_position:
+                del self._in_doubt[message.session]
         # In the order of the reports, also where the clock was told anew in between.
         self._reported_us = max(self._reported_us + 1, self._about_now()[0])
         self._unwritten.append(
@@ -363,9 +389,11 @@ class Processor:
             self.flush()
         finally:
             now_us, _ = self._about_now()
-            changes = [Change(*session, token, token, now_us) for session, token in self._tokens.items()]
-            self._leases.change(changes, now_us)
-            self._tokens = {}
+            changes = [
+                Change(*session, token, token, self._end(session, now_us))
+                for session, token in self._tokens.items()
+            ]
+            self._held(self._leases.change(changes, now_us), time.monotonic())
 
     @property
     def _us(self) -> int:
@@ -373,9 +401,18 @@ class Processor:
 
     def _held(self, tokens: dict[Session, int], since: float) -> None:
         self._tokens = tokens
+        self._unreported = {attempt for attempt in self._unreported if Session(*attempt[:2]) in tokens}
+        self._in_doubt = {session: place for session, place in self._in_doubt.items() if session in tokens}
         # From the moment the clock was asked, not from the commit.
         self._renew_at = since + self._seconds / _RENEWALS
         self._ends_at = since + self._seconds
+
+    def _end(self, session: Session, now_us: int) -> int:
+        """When a lease that is given up ends: now; with an outcome unknown just before, as if it ran out."""
+        is_known = session not in self._in_doubt and all(
+            attempt[:2] != session for attempt in self._unreported
+        )
+        return now_us if is_known else now_us - 1
 
     def _about_now(self) -> tuple[int, float]:
         """The database's clock, unasked and not ahead of it; and the earliest that it said so, by our own."""
@@ -417,22 +454,8 @@ class Processor:
         """The lines that its sessions are in, from their beginning, with the messages that are its own."""
         if not self._tokens:
             return {}
-        leased = self._leased()
-        lines = self._asked(
-            LINE + "select * from judged where outcome is null or (outcome = 'failed' and failure_stops)"
-        )
-        ours = lines.join(leased, ["ruleset", "sequence_id"]).select("order_group", "sequence_id").distinct()
-        in_line = Window.partitionBy("order_group", "sequence_id").orderBy("release_position")
-        rows = (
-            lines.join(ours, ["order_group", "sequence_id"])
-            .withColumn("place", sf.row_number().over(in_line))
-            .where(sf.col("place") <= max(limit // len(self._tokens), 1))
-            .join(leased, ["ruleset", "sequence_id"], "left")
-            .orderBy("ruleset", "sequence_id", "release_position")
-            .collect()
-        )
-        own = [row for row in rows if row["token"] and row["attempt"] and not row["outcome"]]
-        messages = {_attempt(message): message for message in self._with_contents(own)}
+        rows, own = self._with_contents(lambda: self._beginnings(max(limit // len(self._tokens), 1)))
+        messages = {_attempt(message): message for message in own}
         places: dict[_Key, list[Place[Message]]] = {}
         for row in rows:
             place = Place(
@@ -447,13 +470,45 @@ class Processor:
             places.setdefault((row["order_group"], row["sequence_id"]), []).append(place)
         return {key: Line(found) for key, found in places.items()}
 
+    def _beginnings(self, length: int) -> DataFrame:
+        """So many places of each line that its sessions are in; those of other processors have no token."""
+        leased = self._leased()
+        lines = self._asked(
+            LINE + "select * from judged where outcome is null or (outcome = 'failed' and failure_stops)"
+        )
+        ours = lines.join(leased, ["ruleset", "sequence_id"]).select("order_group", "sequence_id").distinct()
+        in_line = Window.partitionBy("order_group", "sequence_id").orderBy("release_position")
+        return (
+            lines.join(ours, ["order_group", "sequence_id"])
+            .withColumn("place", sf.row_number().over(in_line))
+            .where(sf.col("place") <= length)
+            .join(leased, ["ruleset", "sequence_id"], "left")
+            .orderBy("ruleset", "sequence_id", "release_position")
+        )
+
     def _is_at_hand(self, message: Message | None) -> bool:
         """Whether a message in line is one of its own, and not handed on yet."""
         return message is not None and self.holds(message)
 
-    def _with_contents(self, rows: Sequence[Row]) -> list[Message]:
-        """Rows of what is to be handed on, as messages."""
-        contents = self._contents(rows) if rows else {}
+    def _with_contents(self, look: Callable[[], DataFrame]) -> tuple[list[Row], list[Message]]:
+        """The rows of a look at what is in line, and those that it is to hand on as messages.
+
+        A run that commits before the contents are read may have released what was held: then it looks again.
+
+        Raises:
+            ProcessorError: runs were first every time.
+        """
+        for _ in range(_PLANS):
+            rows = look().collect()
+            own = [row for row in rows if row["token"] and row["attempt"] and not row["outcome"]]
+            contents = self._contents(own)
+            if all(_place(row) in contents for row in own if row["verdict"] == "pending"):
+                return rows, self._as_messages(own, contents)
+        raise ProcessorError(
+            f"What is held changed {_PLANS} times in a row before its contents were read. Run dbt less often."
+        )
+
+    def _as_messages(self, rows: Sequence[Row], contents: dict[_Place, dict[str, Any]]) -> list[Message]:
         now = self.now()
         found = [
             Message(
@@ -466,14 +521,16 @@ class Processor:
                 # One that is held is sent as it is handed on.
                 sent_at=now if row["verdict"] == "pending" else _time(row["waiting_us"]),
                 lease_token=row["token"],
+                redelivered=row["release_position"]
+                <= self._in_doubt.get(Session(row["ruleset"], row["sequence_id"]), 0),
                 # Contents may have been forgotten; the attempt still has to be settled.
-                **contents.get((row["ruleset"], row["sequence_id"], row["release_position"]), _NOTHING),
+                **contents.get(_place(row), _NOTHING),
             )
             for row in rows
         ]
         return [message for message in found if message.lease_token == self._tokens.get(message.session)]
 
-    def _contents(self, rows: Sequence[Row]) -> dict[tuple[str, str, int], dict[str, Any]]:
+    def _contents(self, rows: Sequence[Row]) -> dict[_Place, dict[str, Any]]:
         """What the messages say, as their rulesets want them on exit."""
         # Values, not a join: by these the released are read, and most of their files passed over.
         has_left = [row for row in rows if row["verdict"] != "pending"]
@@ -481,42 +538,43 @@ class Processor:
         found: list[Row] = []
         for name, some in (("resequencer__released", has_left), ("resequencer__handover", held)):
             if some:
+                # What is held is of the newest batch, whichever that is by now.
+                batches = sorted({row["batch_id"] for row in some})
                 wanted = table(self._spark, f"{self._schema}.{name}").where(
-                    sf.col("batch_id").isin(sorted({row["batch_id"] for row in some}))
+                    (sf.col("verdict") == "pending" if some is held else sf.col("batch_id").isin(batches))
                     & sf.col("sequence_id").isin(sorted({row["sequence_id"] for row in some}))
                     & sf.col("release_position").isin(sorted({row["release_position"] for row in some}))
                 )
-                wanted = wanted.where("verdict = 'pending'") if some is held else wanted
-                found += wanted.select("ruleset", "sequence_id", "release_position", *_NOTHING).collect()
-        return {
-            (row["ruleset"], row["sequence_id"], row["release_position"]): {
-                name: row[name] for name in _NOTHING
-            }
-            for row in found
-        }
+                found += wanted.select(
+                    "ruleset", "sequence_id", "message_id", "release_position", *_NOTHING
+                ).collect()
+        return {_place(row): {name: row[name] for name in _NOTHING} for row in found}
 
-    def _waiting_sessions(
-        self, now_us: int, sessions: int
-    ) -> tuple[list[Session], dict[Session, int | None]]:
-        """Sessions with something to process, longest waiting first: ours; and the free ones: last token."""
-        leases = self._leases.rows().select("ruleset", "sequence_id", "processor", "token", "expires_at")
+    def _waiting_sessions(self, now_us: int, sessions: int) -> tuple[list[Session], dict[Session, Row]]:
+        """Sessions with something to process, longest waiting first: ours; and the free ones.
+
+        Of those the last `token`; and where that lease was not given back, `in_doubt_up_to`: the last place
+        that may be handed on now.
+        """
+        leases = self._leases.rows().drop("leased_at")
         is_living = sf.coalesce(sf.unix_micros("expires_at") > now_us, sf.lit(False))
         rows = (
             self._asked(NEXT)
             .groupBy("ruleset", "sequence_id")
-            .agg(sf.min("waiting_since").alias("waiting_since"))
+            .agg(sf.min("waiting_since").alias("waiting_since"), sf.max("release_position").alias("up_to"))
             .join(leases, ["ruleset", "sequence_id"], "left")
             .where(~is_living | self._is_ours())
             .orderBy(~is_living, "waiting_since", "ruleset", "sequence_id")
             .limit(sessions + len(self._tokens))
-            .select("ruleset", "sequence_id", "token", is_living.alias("is_living"))
+            .withColumn("in_doubt_up_to", sf.expr("case when renewed_at <> expires_at then up_to end"))
+            .select("ruleset", "sequence_id", "token", "in_doubt_up_to", is_living.alias("is_living"))
             .collect()
         )
         waiting = {Session(row["ruleset"], row["sequence_id"]): row for row in rows}
         living = {session: row["token"] for session, row in waiting.items() if row["is_living"]}
         # Two processors may have one name: what lives is ours only with our token.
         ours = [session for session, token in living.items() if token == self._tokens.get(session)]
-        return ours, {session: row["token"] for session, row in waiting.items() if session not in living}
+        return ours, {session: row for session, row in waiting.items() if session not in living}
 
     def _is_ours(self) -> Any:
         return (sf.col("processor") == self.name) & sf.col("token").isin(sorted(set(self._tokens.values())))
@@ -652,6 +710,10 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def _say(problem: Exception | str) -> None:
     print(problem, file=sys.stderr, flush=True)
+
+
+def _place(row: Row) -> _Place:
+    return row.ruleset, row.sequence_id, row.message_id, row.release_position
 
 
 def _attempt(one: Message | Delivery | Row) -> _Attempt:

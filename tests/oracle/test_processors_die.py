@@ -1,7 +1,7 @@
 """Processors that die at any moment, leases that end, outcomes that are lost and come again: what was handed on, in which order.
 
 Runs are the simulator of deliveries, sessions are walked as processors walk them (`Line`); only Spark and processes are left out
-(tests/scenarios/test_processors.py has them). Whatever happens, a message is handed on again only where its outcome was not known, or
+(tests/scenarios/test_dying_processors.py and test_processors.py have them). Whatever happens, a message is handed on again only where its outcome was not known, or
 where the simulator has another attempt; and with acknowledgements never before those in front of it were settled.
 """
 
@@ -17,8 +17,6 @@ from tests.oracle.deliveries import Arrival, Deliveries, Policy, Report
 
 from resequencer.handover import Line, Place
 
-PROCESSORS = 4
-
 
 @dataclass
 class Session:
@@ -31,7 +29,6 @@ class Session:
     reports: list[Report] = field(default_factory=list)  # as they lie in the folder
     handed: list[tuple[int, int, int]] = field(default_factory=list)  # number, attempt, when
     unknown: set[tuple[int, int]] = field(default_factory=set)  # what was handed on, and its outcome was lost
-    holder: int | None = None  # the processor that has it
     state: Deliveries = field(init=False)
 
     def __post_init__(self) -> None:
@@ -48,7 +45,8 @@ class Session:
         """What the newest run left, and what has been reported since, as a processor finds it."""
         found: list[Place[None]] = []
         rule = "deliveries" if self.is_acknowledged else "failures"
-        for sent in self.state.sent.values():
+        is_terminated = self.state.closed is not None and self.state.closed[1] == "exception"
+        for sent in [] if is_terminated else self.state.sent.values():
             if sent.is_open or sent.is_failed:
                 attempt = sent.newest.attempt if sent.is_open else None
                 lets_go = self.on_failure == "dead_letter" and (attempt or 0) >= self.max_attempts

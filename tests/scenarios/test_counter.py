@@ -16,6 +16,7 @@ from tests.scenarios.process import ProcessProject, wait_for
 from tests.scenarios.project import Project
 
 COUNTER = ("--select", "resequencer__counter")
+RESULT = ["event_id", "device", "sequence_number"]
 
 
 def load(folder: Path, number: int, devices: list[str]) -> list[dict[str, Any]]:
@@ -60,7 +61,7 @@ def test_messages_are_numbered_worked_on_in_parallel_and_back_in_order(
         "columns": {"message_id": "event_id", "sequence_id": "device", "arrived_at": "finished_at"},
     }
     loaded: list[dict[str, Any]] = []
-    ready: list[Any] = []
+    late = ""
     loaded += load(tmp_path / "events", 1, list("aabab"))
     assert project.invoke("run-operation", "validate_settings", landing={"path": str(tmp_path)}, arrivals_relation=None,
                           arrivals_cursor=None).success  # Spark stands  # fmt: skip
@@ -77,16 +78,21 @@ def test_messages_are_numbered_worked_on_in_parallel_and_back_in_order(
             project.run(*COUNTER)  # nothing is new
         found = project.query("select * from {s}.resequencer__counter")
         check(found, loaded)
-        # What came of the work before waits for one that takes longer; each ends at some time.
-        work = [row for row in found if row.counting_run == job] + ready
-        chance.shuffle(work)
-        late = work.pop() if job == 1 else None
-        ready = [late] if late is not None else []
-        rows = ", ".join(
-            f"('{row.event_id}', '{row.device}', {row.sequence_number}, timestamp_seconds({1000 * job + place}), {job})"
-            for place, row in enumerate(work)
+        # Of the first job one result is left over, and comes with the second.
+        late = chance.choice(found).event_id if job == 1 else late
+        todo = (
+            f"counting_run = 1 and event_id <> '{late}'"
+            if job == 1
+            else f"counting_run > 1 or event_id = '{late}'"
         )
-        project.query(f"insert into {results} values {rows}")
+        numbered = SparkSession.active().table(f"{project.schema}.resequencer__counter").where(todo)
+        done = numbered.repartition(4).mapInPandas(
+            lambda parts: (part[RESULT].iloc[::-1] for part in parts), numbered[RESULT].schema
+        )
+        finished_at = f"timestamp_seconds({1000 * job} + rand({job}) * 100) as finished_at"
+        done.selectExpr("*", finished_at, f"{job}L as job").write.format("delta").mode("append").saveAsTable(
+            results
+        )
     project.run()
     for device in "abc":
         order = [row["event_id"] for row in loaded if row["device"] == device]

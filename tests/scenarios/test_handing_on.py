@@ -17,7 +17,7 @@ from tests.scenarios.test_deliveries import message, report
 
 from resequencer.deliveries import Folder
 from resequencer.handover import NEXT
-from resequencer.processor import Message, Processor
+from resequencer.processor import REDELIVERED, Message, Processor
 
 HOUR = 3600
 ACKNOWLEDGED: dict[str, Any] = {"delivery": "acknowledged"}
@@ -32,13 +32,14 @@ RULESETS = [
         "lost": ACKNOWLEDGED,
         "at_once": {"on_failure": "suspend"},
         "at_once_on": {"on_failure": "dead_letter"},
+        "at_once_ends": {"on_failure": "terminate"},
     }.items()
 ]
 # 2 of 3 fails: what is handed on.
 STOPPED, GOES_ON = [1, 2], [1, 2, 3]
 HANDED_ON = {
     "suspend": STOPPED, "dead_letter": GOES_ON, "park": STOPPED, "terminate": STOPPED, "tried_again": STOPPED,
-    "at_once": STOPPED, "at_once_on": GOES_ON, "lost": GOES_ON,
+    "at_once": STOPPED, "at_once_on": GOES_ON, "at_once_ends": STOPPED, "lost": GOES_ON,
 }  # fmt: skip
 
 
@@ -96,7 +97,7 @@ def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Lake:
     project.land(
         "messages.json",
         [
-            message(name, n, n, rule=name, body=f"{name} {n}", is_last=n == 3)
+            message(name, n, n, rule=name, body=f"{name} {n}", is_last=n == 3 and name != "at_once_ends")
             for name in names
             for n in (3, 1, 2)
         ],
@@ -113,7 +114,7 @@ def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Lake:
         if len(lost) == len(names):
             break
     assert {one.sequence_number for one in lost} == {1}
-    project.query("update {s}.resequencer__leases set expires_at = leased_at")
+    project.query("update {s}.resequencer__leases set expires_at = current_timestamp()")
     found.work(found.processor("alive"))
     # The outcome of the first is lost, and those of what came after it are not.
     for path in found.folder.glob("processor-*.json"):
@@ -154,6 +155,17 @@ def test_the_run_finds_sent_where_the_closed_form_puts_it(worked: Lake, name: st
     assert again == ([(2, 2, of_first[1][4], None, None)] if name == "tried_again" else [])
 
 
+def test_what_may_have_been_handed_on_before_says_so(worked: Lake) -> None:
+    """With acknowledgements the processor that died can have handed on one message of a session, else all that had left."""
+    waits = {str(ruleset["name"]) for ruleset in RULESETS if "delivery" in ruleset}
+    again = {(name, n) for name, numbers in HANDED_ON.items() for n in numbers if n == 1 or name not in waits}
+    assert {(one.ruleset, one.sequence_number) for one in worked.handed if one.redelivered} == again
+    told = worked.project.query(
+        f"select ruleset, sequence_number from {{s}}.resequencer__delivery_attempts where detail = '{REDELIVERED}'"
+    )
+    assert set(map(tuple, told)) == again - {("lost", 1)}
+
+
 def test_how_the_sessions_stand(worked: Lake) -> None:
     rows = worked.project.query(
         "select ruleset, status, status_reason, unix_micros(updated_at) from {s}.resequencer__session_state order by 1"
@@ -161,6 +173,7 @@ def test_how_the_sessions_stand(worked: Lake) -> None:
     at = {name: max(row[4] or 0 for row in attempts(worked, name)) for name in HANDED_ON}
     assert [tuple(row) for row in rows] == [
         ("at_once", "closed", "completion", 1767225603000000),
+        ("at_once_ends", "closed", "exception", at["at_once_ends"]),
         ("at_once_on", "closed", "completion", 1767225603000000),
         ("dead_letter", "closed", "completion", at["dead_letter"]),
         ("lost", "open", "awaiting_acknowledgement", 1767225603000000),

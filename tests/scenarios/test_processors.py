@@ -25,7 +25,7 @@ from tests.scenarios.project import ROOT, Project, failure_text
 
 from resequencer.deliveries import Folder, Relation
 from resequencer.leases import ProcessorError, Session
-from resequencer.processor import LeaseLostError, Processor
+from resequencer.processor import REDELIVERED, LeaseLostError, Processor
 
 # Longer than any machine takes.
 HOUR = 3600
@@ -418,7 +418,12 @@ def assert_survives(lake: Fight, count: int, kills: int, names: str = "abc") -> 
     assert all(lease["expires_at"] <= datetime.now(UTC) for lease in history[-1].values())
     # Kept by renewing for longer than a lease lasts.
     if kills > 1:
-        leases = [lease for version in history for lease in version.values()]
+        leases = [
+            lease
+            for version in history
+            for lease in version.values()
+            if lease["renewed_at"] < lease["expires_at"]
+        ]
         assert any((one["renewed_at"] - one["leased_at"]).total_seconds() > lake.seconds for one in leases)
     assert_in_order_and_once(lake, history, count, paused)
 
@@ -463,6 +468,13 @@ def assert_in_order_and_once(lake: Fight, history: list[Any], count: int, stoppe
     for session, given in handed.items():
         positions = [position for _, position in sorted(given)]
         assert positions == sorted(positions), session
+        # What was handed on twice says why.
+        said = {
+            one["release_position"]
+            for one in told
+            if (one["sequence_id"], one["detail"]) == (session, REDELIVERED)
+        }
+        assert {position for position, count in Counter(positions).items() if count > 1} <= said, session
     for log in lake.folder.glob("*.log"):
         for session, _, token, at in lake.handed(log.stem):
             if log.stem != stopped:
