@@ -485,13 +485,6 @@ macros:
   - name: row_options
     docs: {show: false}
     description: "By which options a row of a table is written as JSON and read again, as SQL: a map."
-  - name: row_text
-    docs: {show: false}
-    description: "A row of a table as the JSON that is kept of it, as SQL."
-    arguments:
-      - name: record
-        type: string
-        description: "The row: a struct of its columns, as SQL."
   - name: schema_fields
     docs: {show: false}
     description: "The columns of a schema that is written as Spark writes it (DDL), as {name: type}. Stops the run where Spark cannot read it."

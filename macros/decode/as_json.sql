@@ -1,4 +1,4 @@
 {% macro as_json(struct) -%}
-    {#- A struct as the text of a JSON object; timestamps in UTC and whole, whatever the session's time zone is. -#}
-    to_json({{ struct }}, map('timeZone', 'UTC', 'timestampFormat', "yyyy-MM-dd'T'HH:mm:ss.SSSSSSXXX"))
+    {#- A struct as the text of a JSON object; times whole, and in UTC whatever the session's time zone is. -#}
+    to_json({{ struct }}, {{ row_options() }})
 {%- endmacro %}

@@ -5,6 +5,10 @@
     {%- set as_text = 'to_json(' ~ guarded ~ ')' if types[column] in ['map<string,string>', 'array'] else 'cast(' ~ guarded ~ ' as string)' -%}
     {%- set names = [] -%}
     {%- for name in spoken_fields(fields, column) -%}{%- do names.append(quoted_name(name)) -%}{%- endfor -%}
+    {#- Spark's message goes with the detail, so that of another record has to be another one. -#}
+    {%- if modules.re.search('\\b_raw\\b', expression) -%}
+        {%- do names.append("if(length(_raw) > 80, concat(left(_raw, 80), '… crc32 ', crc32(_raw)), _raw) as _raw") -%}
+    {%- endif -%}
     case
         when _is_readable and _tried_{{ column }} is null
             then case

@@ -22,6 +22,9 @@
     {%- if known is not none %}
     left anti join {{ known }} as known
         on known.kind = '{{ source.kind }}' and known.raw_record = rows_.raw_record
+    {#- Earlier versions kept three digits of a time without a zone. #}
+    left anti join {{ known }} as cut
+        on cut.kind = '{{ source.kind }}' and cut.raw_record = regexp_replace(rows_.raw_record, '(T[0-9:]{8}[.][0-9]{3})[0-9]{3}"', '$1"')
     {%- endif %}
     {%- else %}
     select

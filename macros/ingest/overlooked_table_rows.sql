@@ -28,7 +28,7 @@
                     select
                         there.file_path,
                         there.cursor,
-                        {{ row_text('there.record') }} as raw_record,
+                        {{ as_json('there.record') }} as raw_record,
                         true as is_present
                     from {{ table_rows(landing, bounds) }} as there
                     inner join {{ table_bounds_relation(bounds) }} as bounds

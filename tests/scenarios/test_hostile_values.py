@@ -70,6 +70,24 @@ def test_one_hostile_value_touches_no_other_record(project: Project) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("verdicts_only")
+def test_sparks_message_is_that_of_the_record_itself(project: Project) -> None:
+    """Also where the expression speaks of no field, but of the record's text."""
+    project.format = "text"
+    project.land("1.txt", ["%zz", "%", "x" * 100 + "%zy", "x" * 100 + "%zx"])
+    columns = {
+        "sequence_id": "'s'",
+        "sequence_number": "1",
+        "arrived_at": "timestamp_seconds(0)",
+        "body": "url_decode(_raw)",
+    }
+    project.run(as_of=AFTER, columns=columns)
+    failures = project.query("select raw_record, detail from {s}.resequencer__failure")
+    assert len(failures) == 4
+    assert all(f"cannot be decoded: {raw_record}." in detail for raw_record, detail in failures), failures
+
+
+@pytest.mark.long
 def test_ten_megabytes_in_any_field_touch_no_other_record(project: Project) -> None:
     project.variables |= SETTINGS
     landed, good = 0, set[str]()
@@ -209,6 +227,7 @@ def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
         "local", pa.timestamp("ms", tz="UTC"), [good, -largest, good], f=pa.array([float("nan"), 1e300, -0.0])
     )
     land("us", pa.timestamp("us", tz="UTC"), [good * 1000, largest, None], val=val)
+    land("zoneless", pa.timestamp("us"), [good * 1000 + 456])
     project.run(as_of=AFTER)
     rows = project.query(f"select message_id, left(body, 100) as body, outcome from ({VERDICTS})")
     assert {row["message_id"]: (row["outcome"], row["body"]) for row in rows} == {
@@ -221,9 +240,10 @@ def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
         "us-1": ("released", "A"),
         "us-2": ("failure/undecodable", None),
         "us-3": ("failure/no_arrival_time", None),
+        "zoneless-1": ("released", None),
     }
-    at = project.query("select distinct arrived_at from {s}.resequencer__released")
-    assert [row["arrived_at"].timestamp() for row in at] == [good / 1000]
+    at = project.query("select distinct unix_micros(arrived_at) from {s}.resequencer__released order by 1")
+    assert [row[0] for row in at] == [good * 1000, good * 1000 + 456]
     text = project.query("select detail from {s}.resequencer__failure where message_id = 'ms-2'")
     assert str(largest) in text[0]["detail"]
     assert project.query("show tables in {s} like 'resequencer__landing_*'") == []

@@ -52,15 +52,20 @@ def test_a_recipe_gives_what_its_page_says(project: Project, recipe: Recipe, siz
 
 
 def spoilt_records_stop_nothing(project: Project, recipe: Recipe, size: str) -> None:
-    """The recipe's records once more, each spoilt in many ways: every one has a verdict, and those there were stand."""
+    """The recipe's records once more, each spoilt in many ways, and behind each of them the last good one.
+
+    Every one has a verdict, those there were stand, and the good one is read as it was: that is all that its verdict goes by.
+    """
     decided = f"select md5(message_id), outcome from ({VERDICTS}) where outcome not like 'pending%'"
     before = Counter(map(tuple, project.query(decided)))
     land = insert_spoilt_rows if recipe.format == "table" else land_spoilt_records
+    good = decoded(project)
     count = land(project, recipe, size)
     later = datetime.fromisoformat(recipe.as_of) + timedelta(days=1)
     run(project, replace(recipe, as_of=later.isoformat()))
     landed = project.query("select count(*) as n from {s}.resequencer__arrivals where kind <> 'file'")[0]["n"]
-    assert landed >= len(recipe.rows) + count
+    assert landed >= len(recipe.rows) + 2 * count
+    assert any(row in good and times >= count for row, times in (decoded(project) - good).items())
     assert len(project.query(f"select md5(message_id), md5(body), outcome from ({VERDICTS})")) == landed
     after = Counter(map(tuple, project.query(decided)))
     assert not before - after
@@ -74,7 +79,7 @@ def variants_of(records: list[str], recipe: Recipe, size: str) -> list[str]:
 
 
 def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
-    """Land them as files; how many they are."""
+    """Land them as files; how many are spoilt."""
     ends, records = records_of(recipe)
     header = [records.pop(0)] if recipe.format == "csv" else []
     lines = variants_of(records, recipe, size)
@@ -82,7 +87,8 @@ def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
     if ends is None and size == "small":
         # A file each: all that are broken as a whole, and a sample of the others.
         lines = [line for record in records[:3] for line in broken(record)] + lines[::20]
-    for number, text in enumerate(lines if ends is None else [ends.join(header + lines)]):
+    mixed = [one for line in lines for one in (line, records[-1])]
+    for number, text in enumerate(mixed if ends is None else [ends.join(header + mixed)]):
         # Named like the last file, from whose name its time is read.
         path = project.landing / f"zz-{number}-{[*recipe.files][-1]}"
         path.write_bytes(text.encode("utf-8", "surrogatepass"))
@@ -90,7 +96,7 @@ def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
 
 
 def insert_spoilt_rows(project: Project, recipe: Recipe, size: str) -> int:
-    """Rows of a topic with one column spoilt, or one field of the value, each at an offset of its own; how many they are."""
+    """Rows of a topic with one column spoilt, or one field of the value, each at an offset of its own; how many are."""
     rows = [json.loads(record) for record in recipe.records]
     for row in rows:
         del row["offset"]
@@ -98,13 +104,14 @@ def insert_spoilt_rows(project: Project, recipe: Recipe, size: str) -> int:
     values = variants_of([row["value"] for row in rows[:3]], recipe, size)
     lines += [json.dumps(rows[0] | {"value": value}) for value in values]
     table = project.variables["arrivals_relation"]
-    insert_rows(table, [f'{{"offset": {offset}, {line[1:]}' for offset, line in enumerate(lines, 10_000)])
+    mixed = [one for line in lines for one in (line, json.dumps(rows[-1]))]
+    insert_rows(table, [f'{{"offset": {offset}, {line[1:]}' for offset, line in enumerate(mixed, 10_000)])
     # Bytes that are no text, and the last time that Spark holds.
     project.query(
         f"insert into {table} values (x'ff', x'fe00', 'orders', 2, 9998, timestamp'2026-01-05', 0, array(struct('type', x'ff'))),"
         f" (x'61', x'7b7d', 'orders', 2, 9999, timestamp_micros({LARGEST}), 0, array(null))"
     )
-    return len(project.query(f"select offset from {table} where offset >= 9998"))
+    return len(project.query(f"select offset from {table} where offset >= 10000 and offset % 2 = 0"))
 
 
 @pytest.mark.long
@@ -144,9 +151,9 @@ def test_one_spoilt_record_in_the_first_run_changes_none_of_a_recipe(
 def decoded(project: Project) -> Counter[str]:
     """The records as they are decoded; where they lie, and ids that are hashes of that, differ from lake to lake."""
     rows = project.query(
-        "select * except (intake_cursor, intake, place, message_id) from {s}.stg_resequencer__records"
+        "select md5(to_json(struct(*))) from (select * except (intake_cursor, intake, place, message_id, raw_record) from {s}.stg_resequencer__records)"
     )
-    return Counter(map(str, rows))
+    return Counter(row[0] for row in rows)
 
 
 def records_of(recipe: Recipe) -> tuple[str | None, list[str]]:
