@@ -112,11 +112,11 @@ test: setup ## Run every check and every test.
 	SPARK_SUBMIT_OPTS='$(LARGE_PAGES) "-XX:SharedArchiveFile=$(CLASSES).jsa"' \
 		$(BIN)/pytest -m 'not long' -n 2 --dist loadfile --no-loadscope-reorder $(ARGS)
 
-test-long: setup ## Run the tests that take hours, which `make test` leaves out.
+test-long: setup browser broker ## Run the tests that take hours, which `make test` leaves out.
 	RESEQUENCER_TIMES_EXAMPLES=40 $(BIN)/pytest tests/oracle --timeout 0
 	$(BIN)/pytest -m long --timeout 0 $(ARGS)
 
-bench: setup ## Measure what the project costs; takes hours. ARGS="--arrivals 200000 --only a b" for less, ARGS=--help says what.
+bench: setup broker ## Measure what the project costs; takes hours. ARGS="--arrivals 200000 --only a b" for less, ARGS=--help says what.
 	$(BIN)/python -m bench $(ARGS)
 
 clean: ## Remove what commands leave behind, except the environment (.venv) and the lake (.resequencer).

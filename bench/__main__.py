@@ -37,8 +37,10 @@ e             `dbt run` in a driver of 2 GB                                     
 f, g          bake-time advice, beside reading; what-if of ten policies, beside one           2,000,000  15, 3
 java          `dbt run` over ten rows with the profile's Java options beside those for short  1,000,000  1.1
               runs (java-short), over many beside none (java-long)
+k             a run over a topic of four partitions, and (k-ingest) its ingest alone, beside    1,000,000  none
+              Spark's own read of the topic and write
 follow        `make follow`: from a file's landing to its messages in released, beside a warm   –          none lost
-              `dbt run` in turn; then time and memory of many runs, and kills
+              `dbt run` in turn; then growth of time and memory over many runs, and kills              1.1
 p             four processors on 1,000 sessions, beside the same without order; p-next: from  3,000      3
               a session's message to its next beside `make follow`, and alone
 soak          many runs on sequences that never end: seconds and files                        –          none
@@ -55,7 +57,7 @@ import os
 import tempfile
 from pathlib import Path
 
-from bench import cold, following, measures, messagebox, poison, processors, report
+from bench import cold, following, kafka, measures, messagebox, poison, processors, report
 from bench.lake import ROOT, Lake
 
 MILLION = 1_000_000
@@ -63,7 +65,7 @@ ROWS = {
     "a": 2 * MILLION, "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
-    "follow": 0, "p": 0, "soak": 0,
+    "k": MILLION, "follow": 0, "p": 0, "soak": 0,
 }  # fmt: skip
 """Each with how many arrivals are generated for it."""
 GROUPS = {
@@ -157,8 +159,11 @@ def main() -> None:
             add(*measures.advice(lake, counts[rows[0]], rounds, rows))
         if "java" in chosen:
             add(*cold.java_options(lake, counts["java"], rounds, arguments.java_options))
+        if "k" in chosen:
+            add(*kafka.from_a_topic(lake, counts["k"], rounds))
         if "follow" in chosen:
-            add(following.follow(lake, arguments.landings))
+            for measure in following.follow(lake, arguments.landings):
+                add(measure)
         if "p" in chosen:
             add(*processors.handing_on(lake, rounds))
         if "soak" in chosen:

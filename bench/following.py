@@ -15,17 +15,21 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from bench.lake import ROOT, Lake
 from bench.measures import Measure
-from bench.processes import descendants, status
+from bench.processes import cpu_seconds, descendants, status
 from resequencer.landing import land
 
+T = TypeVar("T")
 SEQUENCES = 20
 LOOK_EVERY_SECONDS = 0.5
 DONE = " done in "
-_SOON_SECONDS = 0.02
+FAILED = " in a row), "
+GROWTH = 1.1
+"""The last quarter of the runs may take so many times the time and memory of the second; in the first Java still compiles."""
+_SOON_SECONDS = 0.1
 _LONGEST_SECONDS = 600
 
 
@@ -59,6 +63,7 @@ class Following:
     """Besides the landing folder, without their prefix."""
     target: dict[str, str] = field(default_factory=dict)
     """Variables of the environment that name another target than the embedded one."""
+    _commits: set[Path] = field(default_factory=set)
 
     @property
     def environment(self) -> dict[str, str]:
@@ -105,28 +110,45 @@ class Following:
         lines = self.log.read_text().splitlines() if self.log.exists() else []
         return [float(line.rpartition(DONE)[2].split()[0]) for line in lines if DONE in line]
 
-    def commits(self) -> dict[str, float]:
-        """The ledger's commits that released something, each with when it was made."""
-        return {
-            path.name: path.stat().st_mtime
-            for path in self.ledger.glob("*.json")
-            if "disposition=released" in path.read_text()
-        }
+    def released_at(self) -> float | None:
+        """When the ledger last committed something released, in seconds since 1970; None: not since this was asked before."""
+        new = set(self.ledger.glob("*.json")) - self._commits
+        self._commits |= new
+        return max(
+            (path.stat().st_mtime for path in new if "disposition=released" in path.read_text()), default=None
+        )
 
-    def wait(self, is_there: Callable[[], object]) -> None:
-        """Wait until something is there."""
+    @contextmanager
+    def paused(self) -> Iterator[None]:
+        """It stands still meanwhile, and takes no time of what is measured beside it."""
+        assert self.process is not None
+        os.killpg(self.process.pid, signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            os.killpg(self.process.pid, signal.SIGCONT)
+
+    def wait(self, find: Callable[[], T | None]) -> T:
+        """Wait until something is found."""
         end = time.monotonic() + _LONGEST_SECONDS
-        while not is_there():
+        while not (found := find()):
             assert self.process is not None
             if self.process.poll() is not None or time.monotonic() > end:
                 raise SystemExit(f"The run that stays has ended, or hangs:\n{self.log.read_text()[-3000:]}")
             time.sleep(_SOON_SECONDS)
+        return found
 
     def gib(self) -> float:
         """Memory that it and its Java have resident."""
+        return sum(int((status(one, "VmRSS") or "0").split()[0]) for one in self._processes()) / 2**20
+
+    def cpu_seconds(self) -> float:
+        """What it and its Java have taken of the cores so far."""
+        return sum(map(cpu_seconds, self._processes()))
+
+    def _processes(self) -> list[int]:
         assert self.process is not None
-        both = [self.process.pid, *descendants(self.process.pid)]
-        return sum(int((status(one, "VmRSS") or "0").split()[0]) for one in both) / 2**20
+        return [self.process.pid, *descendants(self.process.pid)]
 
 
 @contextmanager
@@ -143,14 +165,35 @@ def _started(home: Path) -> Iterator[Following]:
         following.kill()
 
 
-def follow(lake: Lake, landings: int) -> Measure:
-    """From landing to released beside a warm `dbt run`; four times as many runs in all; killed for each fifth landing."""
-    measure = Measure(
-        "follow",
-        f"`make follow`: from a file's landing to its {SEQUENCES} messages in released",
-        "a warm dbt run",
-        None,
+@dataclass(frozen=True)
+class Turn:
+    """One landing, and the run that it led to."""
+
+    to_released: float
+    """Seconds from the landing to the commit that has it."""
+    seconds: float
+    cpu_seconds: float
+    gib: float
+
+
+def _turn(following: Following) -> Turn:
+    """Land a file, and wait until the whole run is done."""
+    runs, cpu_before = len(following.runs()), following.cpu_seconds()
+    following.released_at()
+    landed_at = following.landing.next()
+    released_at = following.wait(following.released_at)
+    seconds = following.wait(lambda: following.runs()[runs:])[0]
+    turn = Turn(released_at - landed_at, seconds, following.cpu_seconds() - cpu_before, following.gib())
+    print(
+        f"    run {runs}: released after {turn.to_released:.1f} s, done in {seconds:.1f} s,"
+        f" {turn.cpu_seconds:.1f} s of the cores, {turn.gib:.2f} GiB",
+        flush=True,
     )
+    return turn
+
+
+def follow(lake: Lake, landings: int) -> Iterator[Measure]:
+    """follow: from landing to released, beside a warm `dbt run`. Then growth over four times as many runs, and a kill for each fifth."""
     beside = Landing(lake.home / "landing_follow")
     beside.folder.mkdir()
     landing = {"format": "json", "path": str(beside.folder)}
@@ -161,46 +204,58 @@ def follow(lake: Lake, landings: int) -> Measure:
 
     warm_run()
     with _started(lake.home / "follow") as following:
-        gib: list[float] = []
+        what = f"`make follow`: from a file's landing to its {SEQUENCES} messages in released"
+        latency = Measure("follow", what, "a warm dbt run", None)
+        turns: list[Turn] = []
+        for _ in range(landings):
+            turns.append(_turn(following))
+            with following.paused():
+                latency.pairs.append((turns[-1].to_released, warm_run()))
+        own, other = (_percentile_95([pair[side] for pair in latency.pairs]) for side in (0, 1))
+        latency.note = f"95 % within {own:.1f} s, beside {other:.1f} s; a look every {LOOK_EVERY_SECONDS} s"
+        yield latency
 
-        def released() -> float:
-            """Seconds from a landing to the commit that has it; returns when the whole run is done."""
-            runs, before = len(following.runs()), set(following.commits())
-            landed_at = following.landing.next()
-            following.wait(lambda: set(following.commits()) - before)
-            committed_at = max(following.commits().values())
-            following.wait(lambda: len(following.runs()) > runs)
-            gib.append(following.gib())
-            return committed_at - landed_at
+        turns += [_turn(following) for _ in range(3 * landings)]
+        yield from _growth(turns[landings : 2 * landings], turns[-landings:], len(turns))
+        yield _killed(lake, following, landings // 5, statistics.median(turn.seconds for turn in turns))
 
-        for number in range(landings):
-            measure.pairs.append((released(), warm_run()))
-            print(
-                f"    landing {number + 1}: {measure.pairs[-1][0]:.1f} s, dbt run {measure.pairs[-1][1]:.1f} s",
-                flush=True,
-            )
-        for _ in range(3 * landings):
-            released()
-        seconds, part = following.runs()[1:], landings
-        draw = random.Random(5)
-        for _ in range(landings // 5):
-            following.landing.next()
-            time.sleep(draw.uniform(0, 1.5 * statistics.median(seconds)))
-            following.kill()
-            runs = len(following.runs())
-            following.start()
-            following.wait(lambda runs=runs: len(following.runs()) > runs)  # type: ignore[misc]
-        following.kill()
-        released_rows = lake.spark.sql(
-            f"select count(*), count(distinct message_id) from delta.`{following.ledger.parent}` where disposition = 'released'"
-        ).collect()[0]
-        landed = SEQUENCES * following.landing.count
-        measure.has_failed = tuple(released_rows) != (landed, landed)
-    own = sorted(own for own, _ in measure.pairs)
-    measure.note = (
-        f"95 % within {own[int(0.95 * (len(own) - 1) + 0.5)]:.1f} s; a run, median of the first and last {part} of {len(seconds)}:"
-        f" {statistics.median(seconds[:part]):.1f} and {statistics.median(seconds[-part:]):.1f} s; memory then"
-        f" {gib[part - 1]:.2f} and {gib[-1]:.2f} GiB; killed {landings // 5} times: {released_rows[0]} of {landed} messages released once"
+
+def _percentile_95(values: list[float]) -> float:
+    return sorted(values)[round(0.95 * (len(values) - 1))]
+
+
+def _growth(early: list[Turn], late: list[Turn], count: int) -> list[Measure]:
+    """Time is that of the cores, which other work on the machine changes less than that of the clock."""
+    what, against = f"of the last {len(late)} of {count} runs", "of the second quarter"
+    pairs = list(zip(late, early, strict=True))
+    of_cores = [(one.cpu_seconds, other.cpu_seconds) for one, other in pairs]
+    by_clock = "by the clock {:.1f} and {:.1f} s".format(
+        *(statistics.median(turn.seconds for turn in turns) for turns in (late, early))
     )
-    measure.must_end_well = True
+    return [
+        Measure("follow-time", f"CPU seconds {what}", against, GROWTH, of_cores, note=by_clock),
+        Measure(
+            "follow-memory", f"GiB {what}", against, GROWTH, [(one.gib, other.gib) for one, other in pairs]
+        ),
+    ]
+
+
+def _killed(lake: Lake, following: Following, kills: int, usual_seconds: float) -> Measure:
+    """Kill it at any moment of a run, and start it again: each message is to be released once."""
+    measure = Measure("follow-killed", f"the first run after each of {kills} kills", "a usual run", None)
+    draw = random.Random(5)
+    for _ in range(kills):
+        following.landing.next()
+        time.sleep(draw.uniform(0, LOOK_EVERY_SECONDS + usual_seconds))
+        following.kill()
+        runs = len(following.runs())
+        following.start()
+        measure.pairs.append((following.wait(lambda runs=runs: following.runs()[runs:])[0], usual_seconds))  # type: ignore[misc]
+    following.kill()
+    (released,) = lake.spark.sql(
+        f"select count(*), count(distinct message_id) from delta.`{following.ledger.parent}` where disposition = 'released'"
+    ).collect()
+    landed, failed = SEQUENCES * following.landing.count, following.log.read_text().count(FAILED)
+    measure.must_end_well, measure.has_failed = True, (*released, failed) != (landed, landed, 0)
+    measure.note = f"{landed:,} messages landed, {released[0]:,} were released, {released[1]:,} different ones; {failed} runs failed"
     return measure

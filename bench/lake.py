@@ -49,12 +49,16 @@ class Lake:
         """Where dbt writes what it compiled, and what became of it."""
         return self.home / "target" / project.name
 
-    def execution(self, model: str) -> float:
-        """Seconds in which the last command executed a model: after it was compiled, hooks included."""
+    def execution(self, model: str, *phases: str) -> float:
+        """Seconds in which the last command executed a model: after it was compiled, hooks included; or of the phases named."""
         (result,) = (one for one in _run_results(self.target()) if one["unique_id"].endswith(f".{model}"))
-        (timing,) = (one for one in result["timing"] if one["name"] == "execute")
-        started, ended = (datetime.fromisoformat(timing[name]) for name in ("started_at", "completed_at"))
-        return (ended - started).total_seconds()
+        return sum(
+            (
+                datetime.fromisoformat(timing["completed_at"]) - datetime.fromisoformat(timing["started_at"])
+            ).total_seconds()
+            for timing in result["timing"]
+            if timing["name"] in (phases or ("execute",))
+        )
 
     def elapsed(self) -> float:
         """Seconds of the last command after dbt had read the project, which it reads anew only if settings have changed."""

@@ -88,10 +88,10 @@ def _process(command: list[str], home: Path, may_fail: bool, environment: Enviro
         process = subprocess.Popen(command, cwd=ROOT, stdout=output, stderr=subprocess.STDOUT, env=given)
         own = java_cpu = gib = 0.0
         while process.returncode is None:
-            own = _cpu_seconds(process.pid) or own
+            own = cpu_seconds(process.pid) or own
             for child in descendants(process.pid):
                 if status(child, "Name") == "java":
-                    java_cpu = max(java_cpu, _cpu_seconds(child))
+                    java_cpu = max(java_cpu, cpu_seconds(child))
                     gib = max(gib, int((status(child, "VmHWM") or "0").split()[0]) / 2**20)
             with suppress(subprocess.TimeoutExpired):
                 process.wait(_LOOK_EVERY_SECONDS)
@@ -111,7 +111,8 @@ def descendants(process: int) -> Iterator[int]:
                     yield from descendants(int(child))
 
 
-def _cpu_seconds(process: int) -> float:
+def cpu_seconds(process: int) -> float:
+    """What a process has taken of the cores so far; 0: it has ended."""
     with suppress(OSError):
         fields = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
         return (int(fields[11]) + int(fields[12])) / _TICKS

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pyspark
-from pyspark.sql import SparkSession
+from pyspark.sql import DataFrame, SparkSession
 from tests.adapter.spark_home import free_port, listens
 
 from resequencer.environment import broker_directory
@@ -29,6 +29,9 @@ offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
 transaction.state.log.min.isr=1
 auto.create.topics.enable=false
+transaction.state.log.num.partitions=1
+log.cleaner.backoff.ms=200
+log.cleaner.dedupe.buffer.size=4000000
 """
 
 
@@ -91,6 +94,25 @@ class Broker:
             frame.coalesce(1).sortWithinPartitions("number").drop("number").write.format("kafka")
             .option("kafka.bootstrap.servers", self.servers).option("includeHeaders", "true").option("topic", topic).save()
         )  # fmt: skip
+
+    def send_in_transactions(self, topic: str, *values: str) -> None:
+        """Write records to partition 0, each in a transaction of its own: its marker takes an offset, too."""
+        jvm: Any = SparkSession.active()._jvm
+        clients, settings = jvm.org.apache.kafka.clients.producer, jvm.java.util.Properties()
+        settings.putAll({"bootstrap.servers": self.servers, "transactional.id": topic})
+        text = jvm.org.apache.kafka.common.serialization.StringSerializer()
+        producer = clients.KafkaProducer(settings, text, text)
+        producer.initTransactions()
+        for value in values:
+            producer.beginTransaction()
+            producer.send(clients.ProducerRecord(topic, 0, "a", value))
+            producer.commitTransaction()
+        producer.close()
+
+    def read(self, topic: str) -> DataFrame:
+        """All that a topic has, as Spark itself reads it."""
+        reader = SparkSession.active().read.format("kafka").option("kafka.bootstrap.servers", self.servers)
+        return reader.option("subscribe", topic).load()
 
     def send_numbers(self, topic: str, first: int, last: int) -> None:
         """Write records `first` to before `last` of 40 sequences, each of which counts from 1."""
