@@ -105,6 +105,8 @@ vars:
   resequencer__tidy_every: 16
   # From so many rows on, Spark compiles the queries of a run; below, that takes longer than it saves.
   resequencer__compile_from: 100000
+  # Once a run has lasted so long, it says what it is at.
+  resequencer__progress_after: 10s
   # Models in Python need the sparksession adapter; without them all the SQL stands.
   resequencer__python_models: true
   # Models about history, which an ordinary run does not pay for.

@@ -17,6 +17,19 @@ macros:
   - name: check_lookback
     docs: {show: false}
     description: "Stops the run where resequencer__arrivals_lookback is a duration and the cursor counts by whole numbers, or the other way round."
+  - name: tell_of_ingest
+    docs: {show: false}
+    description: "After the commit of resequencer__arrivals, says how many records that has taken in, if the run is a long one (post-hook)."
+  - name: kafka_option
+    docs: {show: false}
+    description: "An option of a landing place of Kafka, in whichever case it is written; none where it is not given."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: name
+        type: string
+        description: "Of the option."
   - name: check_offsets_gone
     docs: {show: false}
     description: "Where the first offset of a partition that is there lies above the one that was to be read: warns, and lets Spark stop the run unless compaction has left the hole, or failOnDataLoss is false."

@@ -16,7 +16,7 @@
     {%- else -%}
         {%- set files = with_readability(landing, new_landing_files(existing, landing)) -%}
     {%- endif -%}
-    {%- if files and landing.format != 'table' -%}{%- do say('{:,} files to take in, of {:,} bytes'.format(files | length, files | map(attribute='size') | map('int') | sum)) -%}{%- endif -%}
+    {%- if files and landing.format != 'table' -%}{%- do say('{:,} {} to take in, of {:,} bytes'.format(files | length, 'partitions' if landing.format == 'kafka' else 'files', files | map(attribute='size') | map('int') | sum)) -%}{%- endif -%}
     {%- do compile_if_worthwhile(record_estimate(files)) -%}
     {%- set fields = ingested_fields(existing, newest) -%}
     {#- What has its type keeps it, so the records are looked at only for what is not known yet. -#}
@@ -27,6 +27,6 @@
     {%- if execute and (files or number > 1 or not settings().columns) -%}
         {%- do check_columns(record_fields(fields)) -%}
     {%- endif -%}
-    {%- do graph.update({'_resequencer_ingest': {'number': number if files else newest, 'fields': fromjson(fields | tojson)}}) if execute -%}
+    {%- do graph.update({'_resequencer_ingest': {'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}}) if execute -%}
     {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none}) -%}
 {%- endmacro %}

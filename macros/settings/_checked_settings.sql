@@ -58,6 +58,7 @@
         'max_undecodable': _integer_setting('resequencer__max_undecodable', var('resequencer__max_undecodable', 1000), 0),
         'retain_us': duration_us('resequencer__retain', var('resequencer__retain')) if var('resequencer__retain', none) is not none else none,
         'tidy_every': _integer_setting('resequencer__tidy_every', var('resequencer__tidy_every', 16), 2, 1000),
+        'progress_after_us': duration_us('resequencer__progress_after', var('resequencer__progress_after', '10s')),
         'compile_from': _integer_setting('resequencer__compile_from', var('resequencer__compile_from', 100000), 0),
         'python_models': _boolean_setting('resequencer__python_models', var('resequencer__python_models', true)),
         'advice': _boolean_setting('resequencer__advice', var('resequencer__advice', false)),

@@ -191,9 +191,22 @@ macros:
       - name: to_
         type: string
         description: "SQL of the batch up to which."
+  - name: after_step
+    docs: {show: false}
+    description: "Says that a step has been computed; the adapter calls it."
+    arguments:
+      - name: name
+        type: string
+        description: "Of the step, as it stands in the compiled query."
+  - name: is_long_run
+    docs: {show: false}
+    description: "Whether this run has lasted for resequencer__progress_after, and is not quiet."
+  - name: seconds_of_run
+    docs: {show: false}
+    description: "Seconds since this dbt command began."
   - name: say
     docs: {show: false}
-    description: "Logs what a run is at, with the seconds it has taken, once these are more than ten."
+    description: "Logs what a long run is at, with the seconds it has taken, and those since the step before."
     arguments:
       - name: text
         type: string

@@ -1,9 +1,10 @@
 {% macro say(text) -%}
-    {#- Says what a run is at, with the seconds it has taken, where these are more than ten: a shorter one only says what it came to. -#}
+    {#- Says what a run is at, if it is a long one: with the seconds it has taken, and those since the step before. -#}
     {%- if execute -%}
-        {%- set seconds = (modules.datetime.datetime.now(modules.pytz.utc) - run_started_at).total_seconds() -%}
-        {%- if seconds > 10 -%}
-            {%- do log('resequencer, after %.0f s: ' | format(seconds) ~ text, info=true) -%}
+        {%- set seconds, before = seconds_of_run(), graph.get('_resequencer_said', {}).get(invocation_id, 0) -%}
+        {%- do graph.update({'_resequencer_said': {invocation_id: seconds}}) -%}
+        {%- if is_long_run() -%}
+            {%- do log('resequencer, after %.0f s (+%.1f): ' | format(seconds, seconds - before) ~ text, info=true) -%}
         {%- endif -%}
     {%- endif -%}
 {%- endmacro %}

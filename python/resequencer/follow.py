@@ -71,12 +71,11 @@ class Follower:
         news = self.look()
         reasons = news.since(self.marks)
         if reasons:
-            say(f"{', '.join(reasons)}: running")
-            started = time.monotonic()
+            started, came_to = time.monotonic(), [", ".join(reasons)]
             shown = ("--log-level", "warn", "--log-level-file", "debug", "--no-write-json")
-            self.invoke(*shown, "run", *self.arguments, callbacks=[pass_on])
+            self.invoke(*shown, "run", *self.arguments, callbacks=[partial(pass_on, came_to.append)])
             self.marks = news.marks
-            say(f"done in {time.monotonic() - started:.1f} s")
+            say(f"{'; '.join(came_to)}; done in {time.monotonic() - started:.1f} s")
 
     def parse(self) -> None:
         """Parse the project, unless that has been done since its configuration last changed.
@@ -127,10 +126,12 @@ class Follower:
         return done.result
 
 
-def pass_on(event: Any) -> None:
-    """Print what the project itself says in a run, of all that dbt tells (`event`)."""
-    if event.info.name == "JinjaLogInfo" and event.data.msg.startswith("resequencer"):
-        say(event.data.msg.partition(": ")[2])
+def pass_on(keep: Callable[[str], None], event: Any) -> None:
+    """Of all that dbt tells (`event`), print what a long run says it is at, and keep what a batch came to."""
+    if event.info.name == "JinjaLogInfo" and event.data.msg.startswith("resequencer: "):
+        keep(event.data.msg.removeprefix("resequencer: "))
+    elif event.info.name == "JinjaLogInfo" and event.data.msg.startswith("resequencer, "):
+        say(event.data.msg.removeprefix("resequencer, "))
 
 
 def keep_news(keep: Callable[[News], None], event: Any) -> None:
@@ -156,8 +157,8 @@ def spark_answers() -> bool:
     """Whether this process can go on with its Spark; also where none has been started."""
     from pyspark.sql import SparkSession
 
-    session = SparkSession.getActiveSession()
     try:
+        session = SparkSession.getActiveSession()
         return session is None or session.sql("select 1").count() == 1
     except Exception:
         return False

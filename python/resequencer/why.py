@@ -14,16 +14,30 @@ from collections.abc import Sequence
 from resequencer.main_job import exit_code, problem_before_start
 
 
-def main(arguments: Sequence[str] | None = None) -> int:
-    """Tell of one message where it is and why; return the exit code."""
-    parser = argparse.ArgumentParser(prog="resequencer.why", description=main.__doc__)
-    parser.add_argument("message", help="the message's id")
+def operation_of(arguments: Sequence[str]) -> list[str]:
+    """The arguments of dbt that ask what those of this command do.
+
+    Raises:
+        SystemExit: they name no message.
+    """
+    parser = argparse.ArgumentParser(
+        prog="resequencer.why", description=main.__doc__, epilog="Arguments for dbt stand after --."
+    )
+    parser.add_argument("message_id", metavar="message", help="the message's id")
     parser.add_argument("--ruleset", help="where several messages have the id: of which ruleset")
     parser.add_argument("--sequence", help="where several messages have the id: of which sequence")
-    parser.add_argument("dbt", nargs="*", help="arguments for dbt, after --")
-    given = parser.parse_args(arguments)
-    if not given.message:
+    # argparse takes nothing after -- once an option has followed the message.
+    end = arguments.index("--") if "--" in arguments else len(arguments)
+    given = parser.parse_args(arguments[:end])
+    if not given.message_id:
         parser.error("which message? MESSAGE=order-7-3")
+    asked = {name: value for name, value in vars(given).items() if value is not None}
+    return ["--quiet", "run-operation", "why", "--args", json.dumps(asked), *arguments[end + 1 :]]
+
+
+def main(arguments: Sequence[str] | None = None) -> int:
+    """Tell of one message where it is and why; return the exit code."""
+    operation = operation_of(sys.argv[1:] if arguments is None else arguments)
     problem = problem_before_start()
     if problem is not None:
         print(problem, file=sys.stderr)
@@ -31,9 +45,6 @@ def main(arguments: Sequence[str] | None = None) -> int:
     # Imported late: it takes seconds, and the messages above should not have to wait for it.
     from dbt.cli.main import dbtRunner
 
-    asked = {"message_id": given.message, "ruleset": given.ruleset, "sequence": given.sequence}
-    told = {name: value for name, value in asked.items() if value is not None}
-    operation = ["--quiet", "run-operation", "why", "--args", json.dumps(told), *given.dbt]
     return exit_code(dbtRunner().invoke(operation))
 
 

@@ -29,7 +29,7 @@ ROOT = Path(__file__).resolve().parents[2]
 OF_A_RUN = {
     "as_of", "rulesets", "ruleset_defaults", "columns", "policies", "forwarding", "landing", "compile_from", "max_undecodable",
     "max_skipped_ranges", "retain", "tidy_every", "producer", "advice_slice", "what_if_from", "what_if_to", "sequence_class",
-    "pipelines", "publisher", "max_references", "failover",
+    "pipelines", "publisher", "max_references", "failover", "progress_after",
 }  # fmt: skip
 # Settings of which parsing asks only whether they are there, and in which form: what they hold matters to a run.
 CONTENTS = {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import signal
 import subprocess
 import time
@@ -35,9 +36,9 @@ def files(home: Path) -> dict[Path, int]:
 
 
 @contextmanager
-def following(project: ProcessProject, models: str) -> Iterator[subprocess.Popen[str]]:
-    """A run that stays, with a look each second; killed with its Java where it has not ended."""
-    process = project.follow("1s", "--select", models)
+def following(project: ProcessProject, *arguments: str, **settings: Any) -> Iterator[subprocess.Popen[str]]:
+    """A run that stays, with a look each second, which says all that it is at; killed with its Java where it has not ended."""
+    process = project.follow("1s", *arguments, progress_after="0s", **settings)
     try:
         yield process
     finally:
@@ -63,9 +64,8 @@ def test_it_runs_when_something_is_new_and_goes_on_after_errors_and_kills(
     landing.mkdir()
     lake = ProcessProject.in_lake(home, landing)
     land_message(landing, 1)
-    with following(lake, models) as process:
-        assert "first run" in wait_for(process, ": running")
-        wait_for(process, "done in")
+    with following(lake, "--select", models) as process:
+        assert "first run" in wait_for(process, "done in")
         before = files(home)
         time.sleep(3)  # some looks
         assert files(home) == before
@@ -75,10 +75,10 @@ def test_it_runs_when_something_is_new_and_goes_on_after_errors_and_kills(
         assert "the next try in 4 s" in wait_for(process, "failed (2 in a row)")
         (tmp_path / "away").rename(landing)
         land_message(landing, 2)
-        assert "arrivals landed" in wait_for(process, ": running")
+        assert "1 files to take in" in wait_for(process, "to take in")
         # In the middle of it, and its Java with it.
         os.killpg(process.pid, signal.SIGKILL)
-    with following(lake, models) as process:
+    with following(lake, "--select", models) as process:
         wait_for(process, "done in")
         process.send_signal(signal.SIGTERM)
         assert "ended" in process.communicate(timeout=30)[0]
@@ -86,6 +86,43 @@ def test_it_runs_when_something_is_new_and_goes_on_after_errors_and_kills(
     assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     stored = SparkSession.active().sql(f"select 1 from delta.`{lake.warehouse()}/{table}` where {rows}")
     assert stored.count() == 2
+
+
+@pytest.mark.long
+def test_it_gives_the_tables_of_dbt_run_whatever_ends_it(project: Project, tmp_path: Path) -> None:
+    lake = ProcessProject.in_lake(tmp_path / "home", project.landing)
+    settings: dict[str, Any] = {"rulesets": [{"name": "all", "bake_time": "30s"}]}
+    land_message(project.landing, 1)
+    with following(lake, **settings) as process:
+        assert "first run; batch 1: 1 arrived: 1 released" in wait_for(process, "done in")
+        land_message(project.landing, 3)
+        assert re.search(
+            "arrivals landed; batch 2: 1 arrived: 0 released.* 1 held", wait_for(process, "done in")
+        )
+        assert "something is due; batch 3: 0 arrived: 1 released" in wait_for(process, "done in")
+        (java,) = subprocess.check_output(["pgrep", "-g", str(process.pid), "java"]).split()
+        os.kill(int(java), signal.SIGKILL)
+        assert "starting anew" in wait_for(process, "starting anew")
+        assert "first run" in wait_for(process, "done in")
+        land_message(project.landing, 4)
+        wait_for(process, "to decide")
+        os.killpg(process.pid, signal.SIGINT)  # as a terminal sends Ctrl-C
+        assert "ended" in process.communicate(timeout=60)[0]
+        assert process.returncode == 0
+    with following(lake, **settings) as process:
+        wait_for(process, "done in")
+        land_message(project.landing, 2)
+        wait_for(process, "to decide")
+        process.send_signal(signal.SIGTERM)
+        assert "ended" in process.communicate(timeout=60)[0]
+        assert process.returncode == 0
+    with following(lake, **settings) as process:
+        wait_for(process, "done in")
+    project.run(**settings)
+    decided = "select message_id, disposition, reason, release_position from {} where disposition in ('released', 'bypass') order by 1"
+    followed = project.query(decided.format(f"delta.`{lake.warehouse()}/resequencer__ledger`"))
+    assert followed == project.query(decided.format("{s}.resequencer__ledger"))
+    assert [row["reason"] for row in followed] == [None, "late", None, None]
 
 
 def looked(project: Project, **settings: Any) -> News:

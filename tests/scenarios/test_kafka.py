@@ -15,6 +15,7 @@ from pyspark.sql import SparkSession
 from tests.scenarios.broker import Broker, broker_in
 from tests.scenarios.process import ProcessProject, left_running, wait_for
 from tests.scenarios.project import Project, failure_text
+from tests.scenarios.test_processors import wait_until
 
 AFTER = "2100-01-01T00:00:00Z"
 
@@ -148,7 +149,54 @@ def test_offsets_that_are_gone_are_told(project: Project, broker: Broker) -> Non
     assert "greater than the resolved end offset" in failure_text(again)
 
 
-# In CI one kill while records are taken in; the long form is what the project promises.
+def test_holes_are_no_loss_and_a_partition_begins_where_it_was_told_to(
+    project: Project, broker: Broker
+) -> None:
+    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    broker.create("marked", 2)
+    broker.create("compact", 1, cleanup_policy="compact", segment_ms="1", min_cleanable_dirty_ratio="0")
+    broker.send_in_transactions("marked", "first")
+    broker.send("marked", (1, "b", "too early"))
+    broker.send("compact", (0, "kept", "1"))
+    starts = '{"marked": {"0": 0, "1": 1}, "compact": {"0": 0}}'
+    project.variables["landing"] = broker.landing(subscribe="marked,compact", startingOffsets=starts)
+    project.run("--select", "resequencer__arrivals")
+    broker.send_in_transactions("marked", "second")
+    broker.send("marked", (1, "b", "in time"))
+    for key in (
+        "twice",
+        "twice",
+        "newest",
+    ):  # each in a segment of its own; the newest segment is never compacted
+        broker.send("compact", (0, key, "1"))
+    wait_until(lambda: broker.read("compact").count() == 3, 60)
+    with project.heard() as told:
+        project.run("--select", "resequencer__arrivals")
+    assert not [line for line in told if "are not there" in line]
+    assert read(project) == [
+        ("compact-0", 0), ("compact-0", 2), ("compact-0", 3), ("marked-0", 0), ("marked-0", 2), ("marked-1", 1),
+    ]  # fmt: skip
+
+
+@pytest.mark.long
+def test_a_partition_without_a_record_since_the_starting_time_waits_for_one(
+    project: Project, broker: Broker
+) -> None:
+    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    broker.create("timed", 2)
+    broker.send("timed", (0, "a", "too early"), (1, "b", "too early"))
+    since = {
+        "startingTimestamp": str(int(time.time() * 1000)),
+        "startingOffsetsByTimestampStrategy": "latest",
+    }
+    project.variables["landing"] = broker.landing(subscribe="timed", **since)
+    for partition in (0, 0, 1):
+        broker.send("timed", (partition, "a", "in time"))
+        project.run("--select", "resequencer__arrivals")
+    assert read(project) == [("timed-0", 1), ("timed-0", 2), ("timed-1", 1)]
+
+
+# In CI one kill while records are taken in; the long form is what the project promises: every other one while they are decided.
 @pytest.mark.parametrize(
     ("count", "kills"),
     [(400, 1), pytest.param(1_000_000, 20, marks=[pytest.mark.long, pytest.mark.timeout(3 * 3600)])],
@@ -159,7 +207,12 @@ def test_killed_runs_lose_and_double_nothing(
     assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     topic = f"killed-{count}"
     broker.create(topic, 4)
-    victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
+    for_many = (
+        {"RESEQUENCER_JAVA_OPTIONS": "-XX:+UseSerialGC", "RESEQUENCER_SHUFFLE_PARTITIONS": "64"}
+        if kills > 1
+        else {}
+    )
+    victim = ProcessProject.in_lake(tmp_path / "victim", project.landing, **for_many)
     settings: dict[str, Any] = {
         "landing": broker.landing(subscribe=topic), "rulesets": [{"name": "all"}], "as_of": AFTER,
     }  # fmt: skip
@@ -170,11 +223,14 @@ def test_killed_runs_lose_and_double_nothing(
         broker.send_numbers(topic, sent, until)
         sent = until
         if kill < kills:
-            process = victim.start(**settings)
-            wait_for(process, "START sql incremental model lake.resequencer__arrivals")
-            time.sleep(draw.random() * (5 + count / 50_000))
+            process = victim.start(progress_after="0s", **settings)
+            step = "step verdicts is computed" if kill % 2 else "partitions to take in"
+            assert step in wait_for(process, step)
+            time.sleep(draw.random() * (3 if kills == 1 else 12))
             os.killpg(process.pid, signal.SIGKILL)
-            process.communicate()
+            said = [line for line in process.communicate()[0].splitlines() if "resequencer, after" in line]
+            print(f"kill {kill + 1}, exit code {process.returncode}, after: {[step, *said][-1]}", flush=True)
+            assert process.returncode == -signal.SIGKILL
             assert not left_running(process.pid)
     victim.run(**settings)
     spark = SparkSession.active()

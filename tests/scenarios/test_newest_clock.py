@@ -65,3 +65,9 @@ def test_the_clock_is_the_newest_arrival_that_has_landed(project: Project) -> No
     assert [row[0] for row in waited] == [None]
     project.run_again("--full-refresh", **settings)
     assert verdicts(project) == wanted
+    # All of it in one load, on a lake of its own.
+    project.schema += "_at_once"
+    project.run(
+        "--select", "+resequencer__released", "resequencer__bypass", "resequencer__pending", **settings
+    )
+    assert verdicts(project) == wanted

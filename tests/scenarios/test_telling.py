@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import json
 import re
 from typing import Any
 
 import pytest
 from tests.scenarios.project import Project
+
+from resequencer.why import operation_of
 
 RULESETS = [
     {"name": "orders", "match": {"properties": [{"kind": "^order$"}]}, "bake_time": "60s"},
@@ -22,17 +25,16 @@ def message(number: int, at: str, kind: str = "order", **fields: Any) -> dict[st
     }  # fmt: skip
 
 
-def told(project: Project, as_of: str) -> list[str]:
-    """What a run of the ledger says, each line without its begin."""
+def told(project: Project, as_of: str, **settings: Any) -> tuple[list[str], list[str]]:
+    """What a run of the ledger says as it works, and at its end; each line without its begin."""
     with project.heard() as lines:
-        project.run(
-            "--select",
-            "+resequencer__ledger",
-            "resequencer__pending",
-            as_of=f"{AT}{as_of}Z",
-            rulesets=RULESETS,
-        )
-    return [line.partition(": ")[2] for line in lines if re.match(r"resequencer: batch \d+: ", line)]
+        models = ("+resequencer__ledger", "resequencer__pending")
+        project.run("--select", *models, as_of=f"{AT}{as_of}Z", rulesets=RULESETS, **settings)
+
+    def said(begin: str) -> list[str]:
+        return [line.partition(": ")[2] for line in lines if re.match(begin, line)]
+
+    return said(r"resequencer, after \d+ s \(\+\d+\.\d\): "), said(r"resequencer: batch \d+: ")
 
 
 def why(project: Project, capsys: pytest.CaptureFixture[str], success: bool = True, **arguments: str) -> str:
@@ -47,7 +49,14 @@ def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
     project: Project, capsys: pytest.CaptureFixture[str]
 ) -> None:
     project.land("1.json", [message(1, "00:00"), message(1, "00:01"), message(3, "00:10"), "not json"])
-    assert told(project, "00:30") == [
+    at_work, at_end = told(project, "00:30", progress_after="0s")
+    assert re.fullmatch(r"1 files to take in, of \d+ bytes", at_work[0])
+    assert at_work[1:3] == [
+        "4 records are taken in",
+        "4 arrivals and 0 deliveries and actions to decide, with 0 rows carried",
+    ]
+    assert at_work[-2:] == ["step verdicts is computed", "batch 1 is committed"]
+    assert at_end == [
         "batch 1: 4 arrived: 1 released, 1 bypassed (1 duplicate), 1 failed (1 undecodable), 0 of no ruleset, 1 held (1 waiting_for_predecessor)",
     ]
     held = why(project, capsys, message_id="m3")
@@ -55,7 +64,9 @@ def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
     assert "It waits for number 2, or its bake time, which ends at 2026-05-01 00:01:10" in held
     # 2 comes behind the time that 3 has waited for it, and 4 twenty seconds before the clock of the run before.
     project.land("2.json", [message(2, "01:20"), message(4, "00:10"), message(4, "00:40", kind="letter")])
-    assert told(project, "01:30") == [
+    at_work, at_end = told(project, "01:30", progress_after="1h")
+    assert at_work == []
+    assert at_end == [
         "batch 2: 3 arrived: 2 released, 1 bypassed (1 late), 0 failed, 0 of no ruleset, 1 held (1 waiting_for_predecessor)",
         "batch 2: 1 of them landed after the clock had passed them, by 0:00:20 at most, and count as arrived then (docs/operations.md, Replay)",
     ]
@@ -69,3 +80,11 @@ def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
     other = why(project, capsys, message_id="m4", ruleset="others")
     assert "m4 (ruleset others, sequence s): held" in other
     assert "is no message" in why(project, capsys, success=False, message_id="m9")
+
+
+def test_the_arguments_of_make_why() -> None:
+    """As the Makefile gives them: -- is there also where nothing follows it."""
+    asked = json.dumps({"message_id": "m4", "ruleset": "orders", "sequence": "s"})
+    options = ["m4", "--ruleset", "orders", "--sequence", "s", "--"]
+    assert operation_of(options) == ["--quiet", "run-operation", "why", "--args", asked]
+    assert operation_of([*options, "--vars", "{}"])[-3:] == [asked, "--vars", "{}"]

@@ -18,7 +18,7 @@ from dbt.adapters.sparksession.connections import SparksessionConnectionManager
 from dbt.adapters.sparksession.errors import ConfigurationError
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
 from dbt.adapters.sparksession.session import compute_once, forget, session_settings
-from dbt.adapters.sparksession.steps import computed_once, nest_steps
+from dbt.adapters.sparksession.steps import PLANNED, RESOLVED, computed_once, nest_steps
 
 logger = AdapterLogger("Sparksession")
 
@@ -90,7 +90,9 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         return nest_steps(query)
 
     @available  # type: ignore[untyped-decorator]
-    def prepare_steps(self, query: str, schema: str) -> str:
+    def prepare_steps(
+        self, query: str, schema: str, after_step: Callable[[str], object] | None = None
+    ) -> str:
         """A query with its steps as subqueries: Spark plans it faster (steps.py).
 
         Steps that are to be computed once become temporary views, which last until the model has ended.
@@ -98,6 +100,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         Args:
             query: A query of Spark SQL that may begin with a `with` clause.
             schema: Of the model; there a Thrift server keeps, meanwhile, what such steps give.
+            after_step: Is given the name of each step that has been computed: a macro of the model's project.
 
         Raises:
             DbtRuntimeError: with Spark's message.
@@ -115,6 +118,8 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
                 with self._at_work(step):
                     compute_once(name, step)
             self._model.views.append(name)
+            if after_step is not None and not step.startswith(RESOLVED) and not PLANNED.search(step):
+                after_step(name)
         return rest
 
     def _compute_over_thrift(self, schema: str, name: str, step: str) -> None:

@@ -7,7 +7,7 @@
 -#}
 {%- macro sparksession__create_table_as(temporary, relation, compiled_code, language='sql') -%}
   {%- if language != 'python' -%}
-    {%- set query = adapter.prepare_steps(compiled_code, model.schema) if has_steps(compiled_code) else compiled_code -%}
+    {%- set query = adapter.prepare_steps(compiled_code, model.schema, context.get('after_step')) if has_steps(compiled_code) else compiled_code -%}
     {%- set statement = spark__create_table_as(temporary, relation, query, language) -%}
     {#- Of two first runs at once the second would replace, unseen, what the first has decided (_create_first
         in connections.py). -#}
