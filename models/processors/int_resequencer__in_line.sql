@@ -7,6 +7,35 @@ with messages as (
 
 ),
 
+order_groups as (
+
+    {{ order_groups_relation() }}
+
+),
+
+terminated as (
+
+    -- One row per end by exception, and per last failure under on_failure: terminate. Without acknowledgements that may come when the
+    -- sequence is complete, and ends nothing.
+    select
+        order_group,
+        sequence_id,
+        epoch,
+        head.gate.ended.moment.us as ended_us
+    from {{ ref('resequencer__ledger') }}
+    where disposition = 'closed' and head.gate.ended.ended_by = 'exception'
+    union all
+    select
+        attempts.order_group,
+        attempts.sequence_id,
+        attempts.attempt.epoch,
+        attempts.attempt.at_us as ended_us
+    from {{ ref('resequencer__ledger') }} as attempts
+    inner join order_groups on attempts.order_group = order_groups.order_group and order_groups.on_failure = 'terminate'
+    where attempts.disposition = 'attempt' and attempts.attempt.outcome = 'failed' and attempts.attempt.attempt = order_groups.max_attempts
+
+),
+
 {% if has_mode('max_stand_ins') %}
 stand_in_attempts as (
 
@@ -18,12 +47,6 @@ stand_in_attempts as (
 held_stand_ins as (
 
     select * from {{ ref('int_resequencer__held_stand_ins') }}
-
-),
-
-order_groups as (
-
-    {{ order_groups_relation() }}
 
 ),
 
@@ -97,7 +120,7 @@ stand_ins as (
 
 ),
 
-final as (
+in_line as (
 
     -- Their failures stop nothing: there is nothing to repair.
     select * from messages
@@ -123,14 +146,27 @@ final as (
     from stand_ins
     inner join order_groups on stand_ins.order_group = order_groups.order_group
 
-)
+),
 {% else %}
-final as (
+in_line as (
 
     -- Nothing is stood in for.
     select * from messages
 
-)
+),
 {% endif %}
+
+final as (
+
+    -- What was in flight as its sequence was terminated is handed on no more, unless an operator asks for it again.
+    select in_line.* from in_line
+    left anti join terminated
+        on
+            in_line.order_group = terminated.order_group
+            and in_line.sequence_id = terminated.sequence_id
+            and in_line.epoch = terminated.epoch
+            and unix_micros(in_line.waiting_since) <= terminated.ended_us
+
+)
 
 select * from final

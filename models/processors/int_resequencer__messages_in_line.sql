@@ -35,23 +35,9 @@ given_up as (
 
 ),
 
-terminated as (
-
-    -- One row per epoch that an operator, or a failure, has ended by exception.
-    select distinct
-        order_group,
-        sequence_id,
-        epoch,
-        head.gate.ended.moment as ended_at
-    from ledger
-    where disposition = 'closed' and head.gate.ended.ended_by = 'exception'
-
-),
-
 left_before as (
 
     -- One row per message that has left and is in flight, or whose delivery has failed. is_counted: those behind it depend on it.
-    -- What was in flight as its sequence was terminated is handed on no more, unless an operator asks for it again.
     select
         newest.order_group,
         newest.intake,
@@ -63,12 +49,6 @@ left_before as (
         not newest.attempt.course.is_settled and newest.attempt.course.ended is null as is_counted,
         cast(null as string) as outcome
     from newest
-    left anti join terminated
-        on
-            newest.order_group = terminated.order_group
-            and newest.sequence_id = terminated.sequence_id
-            and newest.attempt.epoch = terminated.epoch
-            and newest.attempt.course.sent <= terminated.ended_at
     where
         newest.disposition = 'flight'
         or (newest.disposition = 'course' and newest.attempt.course.is_failed and newest.attempt.course.ended is null)

@@ -52,7 +52,6 @@ unit_tests:
       Batch 7. first is in flight, and second and third are held behind it; of third the outcome has been reported already. failed stops its sequence until
       somebody asks for another attempt, and resumed until attempt 2 is delivered. again is a resend of what is settled. ended: nothing waits for what is in flight.
       at_once waits for failures only; a failure of its first attempt stops, since a second one is left. gone is settled, and of batch 6.
-      terminated was in flight as its epoch, 2, ended by exception.
     overrides:
       vars:
         resequencer__policies: []
@@ -66,17 +65,13 @@ unit_tests:
         rows: |
           select
               case when name like 'at_once%' then 'lenient' else 'orders' end as ruleset, case when name like 'at_once%' then 'lenient' else 'orders' end as order_group,
-              's' as sequence_id, if(name = 'terminated', 2L, 1L) as epoch, name as message_id, cast(number as bigint) as sequence_number, cast(place as bigint) as release_position,
+              's' as sequence_id, 1L as epoch, name as message_id, cast(number as bigint) as sequence_number, cast(place as bigint) as release_position,
               case when name = 'gone' then 6L else 7L end as batch_id, case when name = 'gone' then 6L when disposition = 'released' then 5L else 7L end as batch_group,
               1L as intake, cast(number as bigint) as place, disposition, case when disposition = 'pending' then 'awaiting_acknowledgement' end as reason,
               disposition = 'pending' as is_ready, {% raw %}{{ moment_of_timer('20L') }}{% endraw %} as ready_at,
+              named_struct('given_up_places', case when disposition = 'head' then 1L end) as head, named_struct('number', 7L) as batch,
               named_struct(
-                  'given_up_places', case when disposition = 'head' then 1L end,
-                  'gate', named_struct('ended', named_struct('ended_by', 'exception', 'moment', {% raw %}{{ moment_of_timer('15L') }}{% endraw %}))
-              ) as head,
-              named_struct('number', 7L) as batch,
-              named_struct(
-                  'message_id', name, 'attempt', cast(attempt as bigint), 'sent_us', 10L, 'epoch', if(name = 'terminated', 2L, 1L),
+                  'message_id', name, 'attempt', cast(attempt as bigint), 'sent_us', 10L,
                   'course', named_struct(
                       'is_failed', name in ('failed', 'resumed'), 'is_settled', name in ('again'),
                       'ended', case when name = 'ended' then {% raw %}{{ moment_of_timer('15L') }}{% endraw %} end, 'sent', case when name <> 'third' then {% raw %}{{ moment_of_timer('10L') }}{% endraw %} end,
@@ -94,7 +89,6 @@ unit_tests:
               ('ended', 'released', 7, 7, null), ('ended', 'flight', 7, null, 1),
               ('at_once', 'released', 8, 8, null), ('at_once', 'flight', 8, null, 1),
               ('at_once_again', 'released', 9, 9, null), ('at_once_again', 'flight', 9, null, 2),
-              ('terminated', 'released', 11, 11, null), ('terminated', 'flight', 11, null, 1), ('terminated', 'closed', 11, null, null),
               ('gone', 'released', 10, 10, null), ('gone', 'flight', 10, null, 1)
               as ledger (name, disposition, number, place, attempt)
     expect:

@@ -13,7 +13,7 @@ import socket
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime, timedelta
 from itertools import islice
 from pathlib import Path
@@ -43,7 +43,7 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _NOTHING = {"message_type": None, "properties": None, "body": None}
 """The contents of a released message that has been forgotten."""
 
-REDELIVERED = "redelivered: a lease had ended before its outcome was written"
+REDELIVERED = "redelivered: it may have been handed on before, and no outcome was written"
 """In the `detail` of an outcome, where the same attempt may have been handed on before."""
 
 _RENEWALS = 3
@@ -277,7 +277,6 @@ class Processor:
         self.flush()
         lines = self._lines(limit)
         until = time.monotonic() + self._seconds / _RENEWALS
-        self._given = {}
         found = True
         while found:
             found = False
@@ -295,6 +294,8 @@ class Processor:
                 message, place.message = place.message, None
                 if message is not None and self.holds(message):
                     found = True
+                    if _attempt(message) in self._given:  # by an earlier call, and not reported
+                        message = replace(message, redelivered=True)
                     self._given[_attempt(message)] = key, line, place
                     self._unreported.add(_attempt(message))
                     yield message
@@ -333,8 +334,8 @@ class Processor:
         self._unreported.discard(_attempt(message))
         if message.redelivered:
             detail = f"{detail} ({REDELIVERED})" if detail else REDELIVERED
-            if self._in_doubt.get(message.session) == message.release_position:
-                del self._in_doubt[message.session]
+        if self._in_doubt.get(message.session, 0) <= message.release_position:
+            self._in_doubt.pop(message.session, None)
         # In the order of the reports, also where the clock was told anew in between.
         self._reported_us = max(self._reported_us + 1, self._about_now()[0])
         self._unwritten.append(
@@ -402,6 +403,9 @@ class Processor:
     def _held(self, tokens: dict[Session, int], since: float) -> None:
         self._tokens = tokens
         self._unreported = {attempt for attempt in self._unreported if Session(*attempt[:2]) in tokens}
+        self._given = {
+            attempt: given for attempt, given in self._given.items() if attempt in self._unreported
+        }
         self._in_doubt = {session: place for session, place in self._in_doubt.items() if session in tokens}
         # From the moment the clock was asked, not from the commit.
         self._renew_at = since + self._seconds / _RENEWALS
@@ -409,9 +413,8 @@ class Processor:
 
     def _end(self, session: Session, now_us: int) -> int:
         """When a lease that is given up ends: now; with an outcome unknown just before, as if it ran out."""
-        is_known = session not in self._in_doubt and all(
-            attempt[:2] != session for attempt in self._unreported
-        )
+        unknown = (*self._unreported, *map(_attempt, self._unwritten))
+        is_known = session not in self._in_doubt and all(attempt[:2] != session for attempt in unknown)
         return now_us if is_known else now_us - 1
 
     def _about_now(self) -> tuple[int, float]:

@@ -45,7 +45,9 @@ class Session:
         """What the newest run left, and what has been reported since, as a processor finds it."""
         found: list[Place[None]] = []
         rule = "deliveries" if self.is_acknowledged else "failures"
-        is_terminated = self.state.closed is not None and self.state.closed[1] == "exception"
+        is_terminated = self.on_failure == "terminate" and any(
+            one.outcome == "failed" and one.attempt == self.max_attempts for one in self.state.attempts
+        )
         for sent in [] if is_terminated else self.state.sent.values():
             if sent.is_open or sent.is_failed:
                 attempt = sent.newest.attempt if sent.is_open else None

@@ -33,13 +33,14 @@ RULESETS = [
         "at_once": {"on_failure": "suspend"},
         "at_once_on": {"on_failure": "dead_letter"},
         "at_once_ends": {"on_failure": "terminate"},
+        "at_once_has_ended": {"on_failure": "terminate"},
     }.items()
 ]
 # 2 of 3 fails: what is handed on.
 STOPPED, GOES_ON = [1, 2], [1, 2, 3]
 HANDED_ON = {
     "suspend": STOPPED, "dead_letter": GOES_ON, "park": STOPPED, "terminate": STOPPED, "tried_again": STOPPED,
-    "at_once": STOPPED, "at_once_on": GOES_ON, "at_once_ends": STOPPED, "lost": GOES_ON,
+    "at_once": STOPPED, "at_once_on": GOES_ON, "at_once_ends": STOPPED, "at_once_has_ended": STOPPED, "lost": GOES_ON,
 }  # fmt: skip
 
 
@@ -174,6 +175,7 @@ def test_how_the_sessions_stand(worked: Lake) -> None:
     assert [tuple(row) for row in rows] == [
         ("at_once", "closed", "completion", 1767225603000000),
         ("at_once_ends", "closed", "exception", at["at_once_ends"]),
+        ("at_once_has_ended", "closed", "completion", 1767225603000000),
         ("at_once_on", "closed", "completion", 1767225603000000),
         ("dead_letter", "closed", "completion", at["dead_letter"]),
         ("lost", "open", "awaiting_acknowledgement", 1767225603000000),
