@@ -1,8 +1,9 @@
 {{ config(materialized='ephemeral') }}
 
-{#- Asked once all that it looks at has been taken in. -#}
+{#- Asked once all that it looks at has been taken in, and can be decoded: with `resequencer__as_of: newest` the records are its clock. -#}
 {%- set taken_in = [
     ref('resequencer__arrivals') if settings().arrivals_relation is none,
+    ref('stg_resequencer__records'),
     ref('resequencer__inputs') if has_inputs(),
     ref('resequencer__messagebox') if has_subscriptions(),
 ] -%}

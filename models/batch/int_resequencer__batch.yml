@@ -38,6 +38,10 @@ unit_tests:
         format: sql
         rows: |
           select 1L as intake
+      - input: ref('stg_resequencer__records')
+        format: sql
+        rows: |
+          select 1L as intake
     expect:
       format: csv
       rows: |

@@ -2,7 +2,8 @@
 
 {#- Asked once all that it looks at has been taken in. -#}
 {%- set taken_in = [
-    ref('resequencer__arrivals') if settings().arrivals_relation is none, ref('resequencer__inputs') if has_inputs(), ref('resequencer__subscription_versions'),
+    ref('resequencer__arrivals') if settings().arrivals_relation is none, ref('stg_resequencer__records'),
+    ref('resequencer__inputs') if has_inputs(), ref('resequencer__subscription_versions'),
 ] -%}
 {%- set run = messagebox_run() -%}
 
