@@ -57,6 +57,8 @@ resequencer:
         # What the parser learns of long statements it forgets when that fills a tenth of the memory; else it fills all of it.
         spark.sql.parser.manageParserCaches: "true"
         spark.sql.parser.parserDfaCacheFlushRatio: "10"
+        # Spark would keep each listing of the landing folder, up to 250 MB, and never ask for it again: a run that stays would grow.
+        spark.sql.hive.filesourcePartitionFileCacheSize: "0"
         # With many modes at once the ledger is nested deeper than Spark resolves by itself.
         spark.sql.analyzer.maxIterations: "1000"
         # dbt builds a table from a temporary view: what Spark resolved once it need not resolve again.

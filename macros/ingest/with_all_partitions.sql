@@ -11,7 +11,7 @@
         {%- do return(offsets) -%}
     {%- endif -%}
     {%- set all, given = {}, kafka_option(landing, 'startingOffsets') -%}
-    {%- set given = fromjson(given, {}) if given is string else given or {} -%}
+    {%- set given = fromjson(given if given is string else given | tojson, {}) or {} -%}
     {%- for name in assigned.group(1).split(', ') if name -%}
         {%- set topic, partition = name.rsplit('-', 1) -%}
         {%- do all.setdefault(topic, {}).update({partition: offsets.get(topic, {}).get(partition, given.get(topic, {}).get(partition, -2))}) -%}

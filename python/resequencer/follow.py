@@ -73,7 +73,11 @@ class Follower:
         if reasons:
             started, came_to = time.monotonic(), [", ".join(reasons)]
             shown = ("--log-level", "warn", "--log-level-file", "debug", "--no-write-json")
-            self.invoke(*shown, "run", *self.arguments, callbacks=[partial(pass_on, came_to.append)])
+            try:
+                self.invoke(*shown, "run", *self.arguments, callbacks=[partial(pass_on, came_to.append)])
+            except FollowError:
+                say("; ".join(came_to))  # a batch may have been committed all the same
+                raise
             self.marks = news.marks
             say(f"{'; '.join(came_to)}; done in {time.monotonic() - started:.1f} s")
 

@@ -9,7 +9,7 @@ from tests.scenarios.project import OF_A_RUN, Project
 COMMON: dict[str, Any] = {
     "as_of": "newest", "columns": {"body": "upper(text)"}, "landing": {"format": "csv", "path": "elsewhere"}, "compile_from": 0,
     "forwarding": [{"name": "on", "filter": "x = 1", "set": "SET y = 1"}], "max_undecodable": 1, "max_skipped_ranges": 1,
-    "retain": "1d", "tidy_every": 2, "producer": "body",
+    "retain": "1d", "tidy_every": 2, "producer": "body", "progress_after": "1s",
 }  # fmt: skip
 OF_RULESETS = COMMON | {
     "rulesets": [{"name": "all", "restart": {"backward": 5}}], "ruleset_defaults": {"bake_time": "1s"}, "advice_slice": "1h",
