@@ -2,17 +2,19 @@
     {#-
         In the fold of int_resequencer__restarts, what the subject opens an epoch by: reset; restart, or behind an end that has come before;
         reopen; candidate: it may, once it is confirmed. Null: it opens none. What no epoch would take (above the last number that it
-        announces, or announcing two) opens none.
+        announces, or announcing two) opens none. The candidate of an earlier run stays one, whatever has been dropped or filled since.
     -#}
     {%- set compared_with = 'coalesce(state.reference, state.begins_at)' -%}
     {%- set restart = "case when state.threshold >= state.last_position then 'behind' else 'restart' end" -%}
+    {%- set reach, by_total = 'state.subject.position + state.subject.width', 'try_add(state.subject.position, state.subject.total - 1)' -%}
     {%- set may_open -%}state.subject.judged_as is null and rules.restarts
-                                and (rules.start_position is null or not (coalesce(state.subject.total <= state.subject.width, false) or coalesce(state.subject.is_last and state.subject.total <> state.subject.width + 1, false)))
+                                and (rules.start_position is null or coalesce(if(state.subject.is_last, {{ by_total }} = {{ reach }}, {{ by_total }} >= {{ reach }}), true))
     {%- endset -%}
     {%- set as_first = extended_number('state.subject.position', 'rules.start_position') -%}
     case
                             when state.subject.action = 'reset' then case when state.has_begun then 'reset' end
                             when state.subject.action <> 'message' or state.subject.judged_as = 'confirmed' then null
+                            when state.subject.judged_as = 'candidate' then 'candidate'
                             when state.subject.judged_as = 'opens' then {{ restart }}
                             when
                                 {{ may_open }}

@@ -41,6 +41,9 @@ macros:
       - name: is_first_of_id
         type: string
         description: "SQL of whether its id had not come before for unique_ids; null: not asked yet."
+      - name: is_candidate
+        type: string
+        description: "SQL of whether an earlier run has left it waiting to be confirmed."
   - name: aside_with
     docs: {show: false}
     description: "What an entry brings along, as SQL: all its fields, of which those that are given by name change. aside_with(ends_at='null')."
@@ -91,6 +94,9 @@ macros:
       - name: of_message
         type: string
         description: "SQL of which message is failing, or settled."
+      - name: judged_as
+        type: string
+        description: "SQL of what an earlier run has found of it: candidate, or null."
   - name: head_that_begins
     docs: {show: false}
     description: "The state of a sequence for which nothing has arrived yet, as SQL."
@@ -207,7 +213,7 @@ macros:
       session_end_us: of a message held in a session, or waiting to be confirmed. baking_since_us: since when its number bakes, where it
       took the place of another. removed_at: when it was dropped, or when another took its place that was dropped later. came_as: of a
       message that counts as having come later (restart), the moment at which it arrived. compared_with: the highest position of its epoch
-      after this batch, as the fold of restarts has found it. is_first_of_id: its id has not come for unique_ids. ends_at: when its epoch ends because its sender begins again; closes_at:
+      after this batch, as the fold of restarts has found it. is_first_of_id: its id has not come for unique_ids. is_candidate: an earlier run left it waiting to be confirmed. ends_at: when its epoch ends because its sender begins again; closes_at:
       likewise, of what leaves then at the latest. resumes_at: of what bakes as a suspension ends, when that does.
 
       waiting: a message that waits for its turn, in the fold of what operators drop; others: what repeated it, or what it replaced.

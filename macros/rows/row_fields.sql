@@ -89,7 +89,7 @@
             'state': '{sequence_state}', 'skipped': '{skipped_range}', 'last_key_value': '{key_value}', 'claim': '{claim}', 'filled_by': 'string',
             'was_met': 'boolean', 'ready_at': '{moment}', 'release_position': 'bigint', 'session_end_us': 'bigint',
             'baking_since_us': 'bigint', 'removed_at': '{moment}', 'came_as': '{moment}',
-            'compared_with': 'struct<position: bigint>', 'is_first_of_id': 'boolean', 'closes_at': '{moment}', 'resumes_at': '{moment}', 'ends_at': '{moment}', 'link': '{link}',
+            'compared_with': 'struct<position: bigint>', 'is_first_of_id': 'boolean', 'is_candidate': 'boolean', 'closes_at': '{moment}', 'resumes_at': '{moment}', 'ends_at': '{moment}', 'link': '{link}',
         },
 
         'event': {

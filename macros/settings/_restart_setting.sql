@@ -14,6 +14,7 @@
         'restarts': false, 'backward': none, 'forward': none, 'silence_us': none, 'within_us': none, 'begins_by_repeat': false,
         'max_gap': none, 'reopen_after_us': none, 'unique_us': none,
     } -%}
+    {%- set reopens = entry.get('reopen') is not none and _boolean_setting(setting ~ '.reopen', entry.reopen) -%}
     {%- for name, field in {'unique_ids': 'unique_us', 'reopen_after': 'reopen_after_us'}.items() if entry.get(name) is not none -%}
         {%- do fields.update({field: duration_us(setting ~ '.' ~ name, entry[name])}) -%}
         {%- if fields[field] == 0 -%}
@@ -26,7 +27,7 @@
     {%- if entry.get('unique_ids') is not none and (entry.get('type') == 'claim' or entry.get('id') is not none) -%}
         {%- do setting_error(setting ~ '.unique_ids', 'is set together with ' ~ ('type: claim' if entry.get('type') == 'claim' else 'id') ~ ', by which messages of one id belong together', 'left out; or leave claims out') -%}
     {%- endif -%}
-    {%- if fields.reopen_after_us is not none and not entry.get('reopen') -%}
+    {%- if fields.reopen_after_us is not none and not reopens -%}
         {%- do setting_error(setting ~ '.reopen_after', 'is set without reopen: after its end a sequence takes nothing anyway', 'left out; or give reopen: true') -%}
     {%- endif -%}
     {%- if entry.get('max_gap') is not none -%}
@@ -93,6 +94,9 @@
     {%- if fields.max_gap is not none and entry.get('bake_time') == 'auto' -%}
         {%- do setting_error(setting ~ '.max_gap', 'is set together with ' ~ 'bake_time: auto, ' ~ unlike['bake_time: auto'][1], 'left out; or give a bake_time of its own') -%}
     {%- endif -%}
+    {%- if fields.max_gap is not none and entry.get('on_gap') == 'stand_in' and entry.get('expire_after') is not none -%}
+        {%- do setting_error(setting ~ '.max_gap', 'is set together with on_gap: stand_in and expire_after, and where numbers are compared it is not known whether a gap keeps the sequence from expiring', 'left out; or leave one of the other two out') -%}
+    {%- endif -%}
     {%- for field, distance in {'max_gap': fields.max_gap, 'restart.forward': fields.forward}.items() if distance is not none and distance < entry.get('step', 1) | int(1) -%}
         {%- do setting_error(setting ~ '.' ~ field, 'is ' ~ distance ~ ', less than step (' ~ entry.step ~ '), so that no number could follow another', 'at least step: it is a difference of numbers') -%}
     {%- endfor -%}
@@ -118,14 +122,14 @@
     {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none or entry.get('start_after') is not none -%}
     {#- With span_to and previous no action ends an epoch (int_resequencer__turning). -#}
     {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
-    {%- if counter_count is not none and entry.get('reopen') and goes_by_itself -%}
+    {%- if counter_count is not none and reopens and goes_by_itself -%}
         {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}
         {%- do setting_error(setting ~ '.wrap_at', 'is set together with reopen and ' ~ field ~ ', and its counters are read one after the other then, which ' ~ field ~ ' is not', 'left out; or leave reopen or ' ~ field ~ ' out') -%}
     {%- endif -%}
     {%- do fields.update({
         'follows': key_type == 'sequence' and (
-            is_compared or (is_linked and entry.get('reopen', false) is sameas true)
-            or (counter_count is not none and not goes_by_itself and not is_linked and (entry.get('reopen') or var('resequencer__actions', none) is not none))
+            is_compared or (is_linked and reopens)
+            or (counter_count is not none and not goes_by_itself and not is_linked and (reopens or var('resequencer__actions', none) is not none))
         ),
     }) -%}
     {%- do return(fields) -%}

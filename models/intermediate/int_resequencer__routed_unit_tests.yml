@@ -349,7 +349,7 @@ unit_tests:
       vars:
         resequencer__policies: []
         resequencer__rulesets:
-          - {name: pairs, group_by: '##sequence_id##/##y##', key: ['##x##', '##sequence_number##'], key_substitution: [null, 's/^none$//'], wrap_at: 10000, wrap_to: 1, start: 1}
+          - {name: pairs, group_by: '##sequence_id##/##y##', key: ['##x##', '##sequence_number##'], key_substitution: ['s/^FY//', 's/^none$//'], wrap_at: 10000, wrap_to: 1, start: 1}
     given:
       - input: ref('int_resequencer__forwarded')
         format: sql
@@ -361,6 +361,7 @@ unit_tests:
               cast(null as bigint) as sequence_total, false as is_last, cast(null as string) as raw_record
           from values
               ('right', 's', '1', 'x=2026,y=a'),
+              ('first_is_substituted', 's', '1', 'x=FY2026,y=a'),
               ('no_property_of_the_group', 's', '1', 'x=2026'),
               ('nothing_of_the_group', null, null, 'x=2026'),
               ('no_first_part', 's', '1', 'y=a'),
@@ -376,6 +377,7 @@ unit_tests:
       rows: |
         message_id,rejection_reason,rejection_detail
         right,,
+        first_is_substituted,,
         no_property_of_the_group,missing_sequence_id,"what group_by names is missing: y"
         nothing_of_the_group,missing_sequence_id,"what group_by names is missing: sequence_id, y; missing as well: sequence_number"
         no_first_part,missing_key,"what key names is missing: x"

@@ -61,7 +61,7 @@ gathered as (
             case
                 when kind in ('message', 'fill') and epoch is null then {{ event(
                     'came_at', 'kind', 'position', 'bakes_us', 'message.is_last', "if(rules.linked_by = 'previous', null, message.sequence_total)", 'body_hash',
-                    width='width', previous='previous'
+                    width='width', previous='previous', judged_as="case when aside.is_candidate then 'candidate' end"
                 ) }}
             end
         ) as events,

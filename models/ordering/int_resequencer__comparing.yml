@@ -51,7 +51,7 @@ unit_tests:
               cast(at + 10 as bigint) as bakes_us, named_struct('is_last', false, 'sequence_total', cast(null as bigint), 'body', cast(null as string), 'linked_number', cast(null as bigint)) as message,
               named_struct('range_start', 1L, 'range_end', 1L) as skipped,
               named_struct('position', cast(null as bigint)) as last,
-              named_struct('state', named_struct(
+              named_struct('is_candidate', false, 'state', named_struct(
                   'begins_at', cast(null as bigint), 'reference', 4L, 'highest_received', 4L, 'newest_number', cast(null as bigint), 'closed_us', cast(null as bigint), 'threshold_released_us', 3L,
                   'gate', named_struct('last_activity_us', cast(null as bigint)), 'updated_us', 4L, 'arrived_us', 4L
               )) as aside

@@ -17,7 +17,8 @@ order_groups as (
 
 numbered as (
 
-    -- One row per entry, with what stands in line for its number: the first message of it, which bakes.
+    -- One row per entry, with what stands in line for its number: the first message of it, which bakes. ends_us: when its
+    -- epoch leaves in part (partial_after).
     select
         ready.*,
         first_value(
@@ -27,13 +28,19 @@ numbered as (
                     coalesce(ready.aside.baking_since_us, ready.came_at.us) as baking_since_us
                 )
             end
-        ) ignore nulls over of_number as standing
+        ) ignore nulls over of_number as standing,
+        order_groups.partial_us + coalesce(
+            max(ready.aside.state.first_us) over whole_epoch,
+            min(case when ready.kind = 'message' and ready.is_ordered then ready.came_at.us end) over whole_epoch
+        ) as ends_us
     from ready
     left join order_groups on ready.order_group = order_groups.order_group
-    window of_number as (
-        partition by ready.sequence_key, ready.group_key, ready.epoch, ready.kernel, ready.position order by ready.came_at
-        rows between unbounded preceding and unbounded following
-    )
+    window
+        whole_epoch as (partition by ready.sequence_key, ready.group_key, ready.epoch),
+        of_number as (
+            partition by ready.sequence_key, ready.group_key, ready.epoch, ready.kernel, ready.position order by ready.came_at
+            rows between unbounded preceding and unbounded following
+        )
 
 ),
 
@@ -41,10 +48,10 @@ taking as (
 
     -- With whether it takes that place: it comes before the turn of its number, or brings that turn (by its last number).
     select
-        *,
+        * except (ends_us),
         coalesce(
             standing is not null and kind = 'message' and is_eligible and came_at >= standing.came_at
-            and (standing.ready_at is null or came_at <= standing.ready_at), false
+            and (standing.ready_at is null or came_at <= standing.ready_at) and (ends_us is null or came_at.us < ends_us), false
         ) as takes_place
     from numbered
 

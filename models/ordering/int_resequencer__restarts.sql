@@ -18,8 +18,7 @@
 {%- set reach = 'state.subject.number + state.subject.width' %}
 {%- set active_us = "if(event.action in ('fill', 'clock'), state.last_us, greatest(state.last_us, event.came_at.us))" %}
 {%- set has_lasted = "phase = 'expire' and " ~ moment_of_timer('state.last_us + rules.expire_us') ~ ' < state.subject.stands_at' %}
-{#- Whether a gap is too large to be stood in for, and so suspends its sequence, is not known here: no silence ends those. -#}
-{%- set may_expire = 'state.ended_us is null and state.has_begun and rules.max_stand_ins is null' %}
+{%- set may_expire = 'state.ended_us is null and state.has_begun' %}
 {#- Each step of a fold copies all of its state: what is only added to it is gathered part by part. -#}
 {%- set in_parts = 'transform(sequence(0, size(events) div 128), place -> slice(events, 128 * place + 1, 128))' %}
 {%- set as_total = 'try_add(state.begins_at, state.subject.total - 1)' %}
@@ -52,7 +51,7 @@ final as (
                         when phase = 'resolve' and state.candidate is not null
                             and (coalesce(state.stops_us <= event.came_at.us, false) or event.action in ('message', 'terminate', 'close', 'reset'))
                             then {{ state_with(fields, candidate=nothing, subject=candidate_as_subject(event_fields)) }}
-                        when phase = 'turn' then {{ state_with(fields, subject=row_with('event', event_fields, judged_as="case when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind') then 'confirmed' end")) }}
+                        when phase = 'turn' then {{ state_with(fields, subject=row_with('event', event_fields, judged_as="case when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind') then 'confirmed' else event.judged_as end")) }}
                         when phase = 'end' then {{ state_with(fields, subject=nothing, last_us=active_us,
                             arrived_us="case when event.action = 'message' or (event.action = 'reset' and state.has_begun) then greatest(state.arrived_us, event.came_at.us) else state.arrived_us end",
                             stops_us='case when state.candidate is not null then least(
@@ -85,7 +84,7 @@ final as (
                             ended_us='coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end)', failing='slice(state.failing, 1, 0)') }}
                         when phase = 'open' and state.subject.opens = 'candidate' then {{ state_with(fields, candidate='state.subject', subject=nothing) }}
                         when phase = 'open' and state.subject.opens is not null then {{ begun_epoch(fields, event_fields) }}
-                        when phase = 'accept' and state.subject.action = 'drop' then {{ without_the_dropped(fields) }}
+                        when phase = 'accept' and state.subject.action = 'drop' and state.ended_us is null then {{ without_the_dropped(fields) }}
                         when phase = 'accept' and state.subject.action in ('failing', 'settled') then {{ state_with(fields, failing="if(
                             event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
                             array_union(state.failing, array(event.of_message)), array_remove(state.failing, event.of_message)

@@ -43,7 +43,7 @@ unit_tests:
                   'restarts', name not in ('too_far', 'reopens', 'dropped', 'suspended', 'failing'), 'begins_by_repeat', name = 'repeats', 'silence_us', case when name = 'silent' then 10L end,
                   'within_us', case when name = 'stopped' then 5L end, 'max_gap', case when name in ('too_far', 'dropped') then 5L end,
                   'reopen_after_us', case when name = 'reopens' then 5L end, 'reopens', name in ('reopens', 'suspended', 'failing'), 'holds_whole', false,
-                  'start_position', 1L, 'step', 1L, 'expire_us', case when name in ('suspended', 'failing') then 10L end, 'alarm_us', 5L, 'max_stand_ins', cast(null as bigint),
+                  'start_position', 1L, 'step', 1L, 'expire_us', case when name in ('suspended', 'failing') then 10L end, 'alarm_us', 5L,
                   'linked_by', case name when 'spans' then 'span_to' when 'names' then 'previous' end
               ) as rules,
               -- An event is: action, when, position, and then last, other (another body), or after which number it comes.

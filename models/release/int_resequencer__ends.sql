@@ -29,7 +29,10 @@ timed as (
             case when sent.passes_at is not null or (sent.entry.holds_whole and sent.entry.is_ready) then sent.entry.position end,
             sent.entry.threshold
         )) over whole_epoch as ready_up_to,
-        max(coalesce(sent.sent, sent.passes_at)) over whole_epoch as sent_up_to,
+        least(
+            max(coalesce(sent.sent, sent.passes_at)) over whole_epoch,
+            min(case when sent.kind = 'message' and sent.entry.position >= sent.entry.last.position then sent.sent end) over whole_epoch
+        ) as sent_up_to,
         max(
             case
                 when sent.ready_at is null or sent.is_holding then null
@@ -59,10 +62,8 @@ completing as (
                 greatest(
                     last.known_at, sent_up_to,
                     case
-                        when is_acknowledged then greatest(
-                            settled_up_to,
-                            array_max(transform(filter(holds, hold -> hold.epoch = timed.epoch), hold -> hold.settled_at))
-                        )
+                        when is_acknowledged
+                            then greatest(settled_up_to, array_max(filter(holds, hold -> hold.epoch = timed.epoch).settled_at))
                     end
                 ),
                 {{ never() }}

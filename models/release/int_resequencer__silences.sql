@@ -15,7 +15,7 @@ with batch as (
 heard as (
 
     -- said: what has been said of a message that is in line, or was sent in an earlier run. What waits behind a gap suspends its sequence
-    -- from suspended_us until resumed_us.
+    -- from suspended_us until resumed_us, at the longest until another epoch opens.
     select
         *,
         {{ heard_by_the_clock() }} as said,
@@ -25,8 +25,12 @@ heard as (
                 and coalesce(entry.position <= entry.last.position, true)
                 then if(entry.is_in_line, entry.reached_us, entry.came_at.us) + suspends_us
         end as suspended_us,
-        coalesce(entry.ready_at.us, entry.aside.removed_at.us, 9223372036854775807) as resumed_us
+        least(
+            coalesce(entry.ready_at.us, entry.aside.removed_at.us, 9223372036854775807),
+            min(case when entry.is_ordered then entry.came_at.us end) over later_epochs
+        ) as resumed_us
     from {{ ref('int_resequencer__told') }}
+    window later_epochs as (partition by sequence_key order by epoch desc range between unbounded preceding and 1 preceding)
 
 ),
 
@@ -78,7 +82,8 @@ active as (
         sequence_key,
         expire_us,
         kept,
-        array_sort(array_distinct(concat(moments, transform(filter(actions, report -> report.moment > began_at), report -> report.at_us)))) as moments
+        array_sort(array_distinct(concat(moments, transform(filter(actions, report -> report.moment > began_at), report -> report.at_us)))) as moments,
+        greatest(array_max(counted.moments), array_max(filter(actions, report -> report.moment > began_at).at_us)) as last_us
     from counted
 
 ),
@@ -88,15 +93,10 @@ final as (
     -- silences: when each of them had lasted too long. expires_us: when the last one will have.
     select
         active.sequence_key,
-        try_element_at(active.moments, -1) as last_activity_us,
+        active.last_us as last_activity_us,
         case
-            when
-                not exists(
-                    active.kept,
-                    one -> one.since <= try_element_at(active.moments, -1)
-                    and coalesce(one.until > try_element_at(active.moments, -1), true)
-                )
-                then try_element_at(active.moments, -1) + active.expire_us
+            when not exists(active.kept, one -> one.since <= active.last_us and coalesce(one.until > active.last_us, true))
+                then active.last_us + active.expire_us
         end as expires_us,
         transform(
             filter(

@@ -35,7 +35,7 @@ unit_tests:
         format: sql
         rows: |
           select
-              xxhash64(name) as sequence_key, name as group_key, kind, case when name <> 'endless' then 10L end as expire_us, case name when 'gapped' then 5L when 'come' then 5L when 'too_late' then 12L end as suspends_us, 1L as number, 'suspend' as on_failure, 1L as max_attempts,
+              xxhash64(name) as sequence_key, name as group_key, kind, 1L as epoch, case when name <> 'endless' then 10L end as expire_us, case name when 'gapped' then 5L when 'come' then 5L when 'too_late' then 12L end as suspends_us, 1L as number, 'suspend' as on_failure, 1L as max_attempts,
               cast(null as {% raw %}{{ row_type('heard') }}{% endraw %}) as heard, cast(null as {% raw %}{{ row_type('course') }}{% endraw %}) as course,
               cast(array() as array<{% raw %}{{ row_type('report') }}{% endraw %}>) as endings,
               transform(news, one -> cast(named_struct(
@@ -49,7 +49,7 @@ unit_tests:
                   'intake', 3, 'place', 3, 'input', null
               ) as {% raw %}{{ row_type('report') }}{% endraw %})) as actions,
               named_struct(
-                  'came_at', {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %}, 'is_new', at > 20, 'stands', true, 'rejected_as', case when at = 58 then 'duplicate' end,
+                  'came_at', {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %}, 'is_new', at > 20, 'is_ordered', true, 'stands', true, 'rejected_as', case when at = 58 then 'duplicate' end,
                   'position', 3L, 'last', named_struct('position', 3L), 'is_in_line', true, 'reached_us', cast(at as bigint),
                   'ready_at', case when name = 'come' then {% raw %}{{ moment_of_timer('70L') }}{% endraw %} end,
                   'aside', named_struct('removed_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'ready_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'state', named_struct('gate', named_struct('last_activity_us', case when kind = 'state' then 80L end)))

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
 from pyspark.sql import SparkSession
+from tests.oracle.contract import Arrival, Drop, Ruleset
+from tests.oracle.strategies import HIGHEST_BIGINT, LOWEST_BIGINT
 from tests.scenarios.population import (
     MODES,
     Sequence,
@@ -103,6 +106,44 @@ def test_all_modes_at_once_agree_with_the_oracle(project: Project) -> None:
     drawn = {"every": COUNTS["every"], "linked_restarts": 50}
     population = [one for mode, count in drawn.items() for one in draw_sequences(mode, count, len(clocks), 1)]
     run_and_compare(project, population, clocks)
+
+
+def rare(ruleset: Ruleset, *arrivals: Arrival, drop: Drop | None = None) -> Sequence:
+    """Each lands for the first run whose clock reaches it."""
+    stretches = list(pairwise([-1, *CLOCKS_OF_MODES]))
+    landed = tuple(
+        tuple(one for one in arrivals if low < one.arrived_at_us <= high) for low, high in stretches
+    )
+    return Sequence(
+        ruleset,
+        landed,
+        tuple((drop,) if drop and low < drop.at_us <= high else () for low, high in stretches),
+    )
+
+
+# What one in some hundred random sequences has shown, or a reader.
+RARE = [
+    # A candidate stays one, though what it was compared with is dropped before the next run.
+    rare(Ruleset(restart_backward=5), Arrival("a", 1, 0), Arrival("b", 20, 1), Arrival("c", 3, 2), Arrival("d", 4, 10), drop=Drop(20, 20, 5)),
+    # What has left in part is replaced no more.
+    rare(Ruleset(hold="whole_sequence", partial_after_us=3, duplicates="replace"), Arrival("a", 3, 14), Arrival("b", 3, 21)),
+    # What would have been whole after its sender began again takes no place.
+    rare(Ruleset(bake_time_us=5, hold="whole_sequence", restart_repeat=True), Arrival("a", 2, 1, "x", True), Arrival("b", 2, 3, "y", True)),
+    # A number behind the last is no repeat.
+    rare(Ruleset(reopen=True, reopen_after_us=9), Arrival("a", 3, 0), Arrival("b", 2, 1, is_last=True), Arrival("c", 1, 14), Arrival("d", 3, 15)),
+    # A key equal to the last leaves, and its sequence has closed before.
+    rare(Ruleset("long", bake_time_us=2), Arrival("a", 10, 5, is_last=True), Arrival("b", 10, 23)),
+    # Epochs that open at the ends of 64 bits.
+    rare(Ruleset(start="auto", bake_time_us=5, restart_silence_us=3), Arrival("a", 1, 0), Arrival("b", LOWEST_BIGINT, 9)),
+    rare(Ruleset(restart_silence_us=3), Arrival("a", 1, 0), Arrival("b", HIGHEST_BIGINT - 1, 9, is_last=True, sequence_total=5)),
+]  # fmt: skip
+
+
+@pytest.mark.long
+def test_rare_sequences_agree_with_the_oracle(project: Project) -> None:
+    run_and_compare(project, RARE, CLOCKS_OF_MODES)
+    project.run_again("--full-refresh", rulesets=rulesets(RARE), as_of=moment(CLOCKS_OF_MODES[-1]))
+    assert not disagreements(project, RARE, CLOCKS_OF_MODES)
 
 
 @pytest.mark.long

@@ -279,6 +279,10 @@ WRONG_RULESETS: list[tuple[list[dict[str, Any]], list[str]]] = [
     ([{"name": "a", "max_gap": 5, "restart": {"forward": 6}}], ["a.restart.forward", "the same as max_gap"]),
     ([{"name": "a", "max_gap": 0}], ["a.max_gap"]),
     ([{"name": "a", "bake_time": "auto", "max_gap": 5}], ["a.max_gap", "together with bake_time: auto"]),
+    (
+        [{"name": "a", "max_gap": 5, "bake_time": "1s", "on_gap": "stand_in", "expire_after": "1m"}],
+        ["a.max_gap", "together with on_gap: stand_in and expire_after"],
+    ),
     ([{"name": "a", "step": 10, "max_gap": 5}], ["a.max_gap", "less than step (10)"]),
     ([{"name": "a", "step": 10, "restart": {"forward": 5}}], ["a.restart.forward", "less than step (10)"]),
     ([{"name": "a", "key_type": "long", "bake_time": "5s", "max_gap": 5}], ["a.max_gap", "key_type long"]),

@@ -43,6 +43,8 @@ HAPPENS: list[tuple[int, str, str, str, int]] = [
     (0, "wraps", "counter", "message", 14), (1, "wraps", "counter", "message", 0), (10, "wraps", "counter", "skip", 15),
     # A gap that suspends a sequence keeps it from expiring; once that is filled it expires.
     (0, "gaps", "gapped", "message", 1), (1, "gaps", "gapped", "message", 3), (50, "gaps", "gapped", "message", 2), (80, "gaps", "gapped", "message", 1),
+    # A gap that is open as its epoch ends keeps no later one.
+    (0, "gaps", "left open", "message", 1), (1, "gaps", "left open", "message", 3), (10, "gaps", "left open", "terminate", 1), (12, "gaps", "left open", "message", 1),
     # All of it holds where numbers are compared, too.
     (0, "restarts", "compared gap", "message", 1), (1, "restarts", "compared gap", "message", 3), (2, "restarts", "compared gap", "delivered", 1),
     (50, "restarts", "compared gap", "skip", 2),
@@ -54,7 +56,8 @@ RELEASED = [
     ("again", 1, 1, 0), ("again", 2, 1, 30), ("compared gap", 1, 1, 0), ("compared gap", 1, 3, 50), ("compared held", 1, 1, 0), ("compared held", 1, 2, 65),
     ("compared held", 2, 1, 90), ("compared told", 1, 1, 0), ("compared told", 1, 2, 30), ("counter", 1, 14, 0), ("counter", 1, 16, 10), ("ended", 1, 1, 0), ("ended", 2, 1, 12),
     ("ended", 3, 1, 45), ("gapped", 1, 1, 0), ("gapped", 1, 2, 50), ("gapped", 1, 3, 50), ("gapped", 2, 1, 80),
-    ("given up", 1, 1, 0), ("given up", 1, 3, 30), ("given up", 1, 4, 30), ("held", 1, 1, 0), ("held", 1, 2, 65), ("resent", 1, 1, 0), ("resent", 2, 1, 50),
+    ("given up", 1, 1, 0), ("given up", 1, 3, 30), ("given up", 1, 4, 30), ("held", 1, 1, 0), ("held", 1, 2, 65), ("left open", 1, 1, 0),
+    ("left open", 2, 1, 12), ("resent", 1, 1, 0), ("resent", 2, 1, 50),
     ("silent", 1, 1, 0), ("silent", 2, 1, 30), ("skipped", 1, 8, 20), ("skipped", 1, 9, 0), ("skipped", 2, 9, 45), ("told", 1, 1, 0), ("told", 1, 2, 30),
     ("twice", 1, 1, 0), ("twice", 2, 1, 75),
 ]  # fmt: skip
@@ -68,6 +71,7 @@ def test_what_is_reported_ends_a_silence(delivered: Project, clocks: tuple[int, 
         "+resequencer__released",
         "+resequencer__failure",
         "+resequencer__rejected_inputs",
+        "+resequencer__sequence_closure",
     )
     before = -1
     for clock in clocks:
@@ -95,6 +99,11 @@ def test_what_is_reported_ends_a_silence(delivered: Project, clocks: tuple[int, 
             " from {s}.resequencer__released order by 1, 2, 3"
         )
         assert [tuple(row) for row in rows] == RELEASED
-        assert delivered.query("select * from {s}.resequencer__failure") == []
+        failed = delivered.query("select message_id, reason from {s}.resequencer__failure")
+        assert [tuple(row) for row in failed] == [("left open 3 at 1", "expired")]
+        closed = delivered.query(
+            "select closed_by from {s}.resequencer__sequence_closure where sequence_id = 'left open' order by epoch"
+        )
+        assert [row[0] for row in closed] == ["exception", "expiration"]
         wrong = delivered.query("select action_id, message_id, reason from {s}.resequencer__rejected_inputs")
         assert [tuple(row) for row in wrong] == [(None, "again 1 at 0", "no_attempt")]
