@@ -4,6 +4,7 @@ VENV := .venv
 BIN := $(VENV)/bin
 READY := $(VENV)/.ready
 # More arguments: `make run ARGS="--full-refresh"` passes them to dbt, `make test ARGS="-k sample"` to pytest.
+# They are taken as they are written (`value`): make would read the $ of a pattern as a variable.
 ARGS ?=
 # The Python to set up with; without it the first suitable one is taken.
 PYTHON ?=
@@ -40,25 +41,25 @@ $(READY): requirements.txt pyproject.toml
 	@touch $@
 
 run: setup ## Put the bundled sample in order, with a summary at the end.
-	@$(BIN)/python -m resequencer.main_job -- $(ARGS)
+	@$(BIN)/python -m resequencer.main_job -- $(value ARGS)
 
 # How often `make follow` looks for what is new.
 EVERY ?= 10s
 follow: setup ## Stay, and run whenever something has landed or is due. EVERY=10s says how often to look.
-	@exec $(BIN)/python -m resequencer.follow --every $(EVERY) -- $(ARGS)
+	@exec $(BIN)/python -m resequencer.follow --every $(EVERY) -- $(value ARGS)
 
 why: setup ## Say where a message is and why: MESSAGE=order-7-3, and RULESET=… SEQUENCE=… where others have its id, too.
-	@$(BIN)/python -m resequencer.why "$$MESSAGE" $${RULESET:+--ruleset "$$RULESET"} $${SEQUENCE:+--sequence "$$SEQUENCE"} -- $(ARGS)
+	@$(BIN)/python -m resequencer.why "$$MESSAGE" $${RULESET:+--ruleset "$$RULESET"} $${SEQUENCE:+--sequence "$$SEQUENCE"} -- $(value ARGS)
 
 action: setup ## Write an operator's action: ARGS="resume --ruleset orders --sequence order-7 --why 'it is back'".
-	@$(BIN)/python -m resequencer.action $(ARGS)
+	@$(BIN)/python -m resequencer.action $(value ARGS)
 
 # Of all models, whatever the settings enable; compiled on an empty lake, so that a run is never in the way.
 docs: setup ## Write the documentation, with the lineage graph, as one HTML file.
-	@RESEQUENCER_HOME=target/lake/docs $(BIN)/python -m resequencer.docs_job $(ARGS)
+	@RESEQUENCER_HOME=target/lake/docs $(BIN)/python -m resequencer.docs_job $(value ARGS)
 
 report: setup ## Run with advice, and write what it says as one HTML file, with pictures; ARGS=--no-run: without a run.
-	@$(BIN)/python -m resequencer.report_job $(ARGS)
+	@$(BIN)/python -m resequencer.report_job $(value ARGS)
 
 # What does not wait for another is done side by side, each with a lake of its own; the output of each in one piece, where
 # make can (from 4.0 on).
@@ -110,14 +111,14 @@ broker: setup
 test: setup ## Run every check and every test.
 	$(call TOGETHER,classes lint-sources lint-compiled lint-rest browser broker)
 	SPARK_SUBMIT_OPTS='$(LARGE_PAGES) "-XX:SharedArchiveFile=$(CLASSES).jsa"' \
-		$(BIN)/pytest -m 'not long' -n 2 --dist loadfile --no-loadscope-reorder $(ARGS)
+		$(BIN)/pytest -m 'not long' -n 2 --dist loadfile --no-loadscope-reorder $(value ARGS)
 
 test-long: setup browser broker ## Run the tests that take hours, which `make test` leaves out.
 	RESEQUENCER_TIMES_EXAMPLES=40 $(BIN)/pytest tests/oracle --timeout 0
-	$(BIN)/pytest -m long --timeout 0 $(ARGS)
+	$(BIN)/pytest -m long --timeout 0 $(value ARGS)
 
 bench: setup broker ## Measure what the project costs; takes hours. ARGS="--arrivals 200000 --only a b" for less, ARGS=--help says what.
-	$(BIN)/python -m bench $(ARGS)
+	$(BIN)/python -m bench $(value ARGS)
 
 clean: ## Remove what commands leave behind, except the environment (.venv) and the lake (.resequencer).
 	rm -rf target logs artifacts .pytest_cache .mypy_cache .ruff_cache .hypothesis spark-warehouse metastore_db derby.log

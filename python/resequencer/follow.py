@@ -15,7 +15,8 @@ import re
 import signal
 import sys
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -102,11 +103,12 @@ class Follower:
             FollowError: an input or the lake cannot be read.
         """
         found: list[News] = []
-        self.invoke(
-            *("--quiet", "--log-level-file", "none", "--no-write-json", "run-operation", LOOK_MACRO),
-            *common_arguments(self.arguments),
-            callbacks=[partial(keep_news, found.append)],
-        )
+        with _ending.put_off():
+            self.invoke(
+                *("--quiet", "--log-level-file", "none", "--no-write-json", "run-operation", LOOK_MACRO),
+                *common_arguments(self.arguments),
+                callbacks=[partial(keep_news, found.append)],
+            )
         return found[0]
 
     def invoke(self, *arguments: str, callbacks: Sequence[Callable[[Any], None]] = ()) -> Any:
@@ -121,7 +123,7 @@ class Follower:
         if self.manifest is not None:
             forget_compiled(self.manifest)
         done = dbtRunner(manifest=self.manifest, callbacks=list(callbacks)).invoke(list(arguments))
-        if _is_ending:
+        if _ending.is_asked:
             raise KeyboardInterrupt
         if not done.success:
             if done.exception is not None:
@@ -173,15 +175,32 @@ def say(text: str) -> None:
     print(f"{time.strftime('%H:%M:%S')}  {text}", flush=True)
 
 
-_is_ending = False
+@dataclass
+class Ending:
+    """What Ctrl-C and SIGTERM do."""
+
+    is_asked: bool = False
+    is_put_off: bool = False
+
+    def __call__(self, number: int, frame: FrameType | None) -> None:
+        """Ends what is at work. Only once: a second signal would disturb dbt as it cleans up."""
+        is_first, self.is_asked = not self.is_asked, True
+        if is_first and not self.is_put_off:
+            raise KeyboardInterrupt
+
+    @contextmanager
+    def put_off(self) -> Iterator[None]:
+        """Until a look is over: dbt would print the interruption of an operation as an error."""
+        self.is_put_off = True
+        try:
+            yield
+        finally:
+            self.is_put_off = False
+            if self.is_asked:
+                raise KeyboardInterrupt
 
 
-def _end(number: int, frame: FrameType | None) -> None:
-    """Ends what is at work. Only once: a second signal would disturb dbt as it cleans up after the first."""
-    global _is_ending
-    if not _is_ending:
-        _is_ending = True
-        raise KeyboardInterrupt
+_ending = Ending()
 
 
 def follow(follower: Follower, every: float) -> None:
@@ -228,7 +247,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         print(problem, file=sys.stderr)
         return 2
     for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, _end)
+        signal.signal(number, _ending)
     follower = Follower(given.dbt)
     try:
         follower.parse()

@@ -432,13 +432,13 @@ class Processor:
 
         One clock for all processors, whatever the clocks of their machines say.
         """
+        waiting = self._in_line().where("attempt is not null")
+        ((oldest_us,),) = waiting.select(sf.unix_micros(sf.min("waiting_since"))).collect()
+        # By itself: it is read as a query begins, and would be behind by all that the query takes.
         asked_at = time.monotonic()
-        row = self._in_line().where("attempt is not null").select(
-            sf.unix_micros(sf.current_timestamp()).alias("now"),
-            sf.unix_micros(sf.min("waiting_since")).alias("oldest"),
-        ).collect()[0]  # fmt: skip
-        self._clock = (row["now"], asked_at, time.monotonic())
-        return row["now"], None if row["oldest"] is None else _time(row["oldest"])
+        ((now_us,),) = self._spark.sql("select unix_micros(current_timestamp())").collect()
+        self._clock = (now_us, asked_at, time.monotonic())
+        return now_us, None if oldest_us is None else _time(oldest_us)
 
     def _asked(self, query: str) -> DataFrame:
         """One of the queries of what is to be handed on, over what has been reported."""
@@ -596,7 +596,7 @@ def work(
     """Hands messages to a consumer until it is told to stop, or with `once` until it finds none to lease.
 
     Raises:
-        ProcessorError: the consumer has ended or answers amiss.
+        ProcessorError: the consumer has ended or answers amiss; with `once`, leases end too soon.
     """
     while not stop.is_set():
         try:
@@ -605,9 +605,12 @@ def work(
             _say(lost)
             continue
         if processor.has_ended:
-            _say(
+            ended = (
                 f"Leases of {seconds:g} s ended before anything was handed on. Lease for longer (--seconds)."
             )
+            if once:
+                raise ProcessorError(ended)
+            _say(ended)
         has_handed_on = False
         try:
             for message in processor.hand_on():

@@ -80,8 +80,11 @@ def test_it_runs_when_something_is_new_and_goes_on_after_errors_and_kills(
         os.killpg(process.pid, signal.SIGKILL)
     with following(lake, "--select", models) as process:
         wait_for(process, "done in")
+        time.sleep(1.2)  # amidst the next look
         process.send_signal(signal.SIGTERM)
-        assert "ended" in process.communicate(timeout=30)[0]
+        said = process.communicate(timeout=30)[0]
+        assert "ended" in said
+        assert "Traceback" not in said
         assert process.returncode == 0
     assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     stored = SparkSession.active().sql(f"select 1 from delta.`{lake.warehouse()}/{table}` where {rows}")
