@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral') }}
 
-{#- For the fold of int_resequencer__restarts: what operators do with whole sequences or with what waits in them, and what ends a silence. -#}
+{#- For the fold of int_resequencer__restarts: what operators do with sequences or with what waits in them, and what ends a silence. -#}
 -- depends_on: {{ ref('int_resequencer__noted') }}
 with turning as (
 
