@@ -22,7 +22,7 @@ d             a run with 1,000 new messages, beside as many trivial models as it
               (d-before) beside 5 tables and 29 views, as it made before
 dc            d over a Spark Connect server, which is started for it                          1,000      2
 poison        a run over landed JSON of which 1 (poison-1) and 1,000 (poison-1000) records    1,000,000  none
-              raise, beside none
+              raise, or one is set aside (poison-aside), beside none
 m10, m1k,     a run with 10, 1,000 and 10,000 subscriptions from a table, beside a read and write   1,000,000  1.5, 3, 5
 m10k          of the same messages; m10k/m10: 10,000 beside 10 with as many references;                      2
               of each, too, the table resequencer__messagebox alone (m10-box and so on)

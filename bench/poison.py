@@ -9,25 +9,27 @@ from pathlib import Path
 from bench.lake import Lake
 from bench.measures import AS_OF, RULESETS, SEQUENCES, Measure, arrivals_table, in_rounds
 
-COLUMNS = {"arrived_at": "timestamp_millis(received)"}
-"""A decoder as README has it: it raises over a number that is no time."""
-NO_TIME = 2**63 - 1
+COLUMNS = {"arrived_at": "timestamp_millis(received)", "message_type": "lpad(message_type, width, ' ')"}
+"""A decoder as README has it, which raises over a number that is no time; and what needs memory by a record's width."""
+NO_TIME = {"received": 2**63 - 1}
+TOO_WIDE = {"width": 2**31 - 1}
+SIDES = {"none": (0, NO_TIME), "1": (1, NO_TIME), "1000": (1000, NO_TIME), "aside": (1, TOO_WIDE)}
+"""How many records are spoilt, and by which value."""
 FILES = 8
 
 
 def poisoned(lake: Lake, count: int, rounds: int) -> list[Measure]:
     """poison-1, poison-1000: a first run over so many JSON records of which one, or a thousand, raise, beside none.
 
-    The thousand lie evenly among all: the finding of them has as much to do as it can have.
+    The thousand lie evenly among all. poison-aside: over one memory runs out, so it is sought and set aside.
     """
-    counts = {"none": 0, "one": 1, "thousand": 1000}
-    sides = {name: _run(lake, count, poison) for name, poison in counts.items()}
+    sides = {name: _run(lake, count, name) for name in SIDES}
     times = list(in_rounds(sides, rounds))
     clean = statistics.median(one["none"] for one in times)
     measures = []
-    for name, poison in list(counts.items())[1:]:
+    for name, (poison, _) in list(SIDES.items())[1:]:
         measure = Measure(
-            f"poison-{poison}",
+            f"poison-{name}",
             f"one run over {count:,} JSON records, {poison:,} of which raise",
             "none raises",
             None,
@@ -39,10 +41,11 @@ def poisoned(lake: Lake, count: int, rounds: int) -> list[Measure]:
     return measures
 
 
-def _run(lake: Lake, count: int, poison: int) -> Callable[[], float]:
-    """A first run over the records, so many of them spoilt, on no ledger."""
-    landing = lake.home / f"landing_poison_{poison}"
-    _land(lake, count, poison, landing)
+def _run(lake: Lake, count: int, side: str) -> Callable[[], float]:
+    """A first run over the records, some of them spoilt, on no ledger."""
+    landing = lake.home / f"landing_poison_{side}"
+    poison, values = SIDES[side]
+    _land(lake, count, poison, values, landing)
 
     def run() -> float:
         lake.drop("poisoned")
@@ -60,7 +63,7 @@ def _run(lake: Lake, count: int, poison: int) -> Callable[[], float]:
     return run
 
 
-def _land(lake: Lake, count: int, poison: int, landing: Path) -> None:
+def _land(lake: Lake, count: int, poison: int, values: dict[str, int], landing: Path) -> None:
     arrivals = arrivals_table(lake, count, min(SEQUENCES, count // 100))
     every = max(count // poison, 1) if poison else 0
     is_poison = f"place % {every} = {every // 2} and place < {every * poison}" if poison else "false"
@@ -72,7 +75,8 @@ def _land(lake: Lake, count: int, poison: int, landing: Path) -> None:
             sequence_number,
             message_type,
             body,
-            if({is_poison}, {NO_TIME}, unix_millis(arrived_at)) as received
+            if({is_poison}, {values.get("received", "unix_millis(arrived_at)")}, unix_millis(arrived_at)) as received,
+            if({is_poison}, {values.get("width", 10)}, 10) as width
         from (select *, row_number() over (order by position) - 1 as place from {arrivals})
         """
     ).repartition(FILES).write.json(str(landing))

@@ -648,3 +648,26 @@ macros:
       - name: expression
         type: string
         description: "SQL."
+  - name: raw_records
+    docs: {show: false}
+    description: "The records as they lie there, with nothing decoded, as a relation: intake_cursor, intake, place, file_path, raw_record."
+    arguments:
+      - name: arrivals
+        type: optional[relation]
+        description: "The table resequencer__arrivals; none where a table is read where it lies."
+  - name: set_aside_table
+    docs: {show: false}
+    description: "Where records are noted that were set aside, and the hash of the settings under which they raise: {relation, settings}."
+  - name: records_set_aside
+    docs: {show: false}
+    description: "The records that are set aside: {what Spark raised: [hash of a record]}."
+  - name: type_at
+    docs: {show: false}
+    description: "The type at the end of a path into a type; an empty text where the path leads nowhere."
+    arguments:
+      - name: type
+        type: string
+        description: "A type of Spark."
+      - name: path
+        type: list[string]
+        description: "Names of fields, each within the one before."

@@ -911,3 +911,19 @@ macros:
       - name: schema
         type: string
         description: "The type, such as OBJECT<a: DECIMAL(2,1)>."
+  - name: with_large_numbers_whole
+    docs: {show: false}
+    description: "The fields, with bigint in place of double where new records have more whole numbers that a double would round than fractions."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "The new files."
+      - name: fields
+        type: dict[string, string]
+        description: "All fields and their Spark types."
+      - name: known
+        type: dict[string, string]
+        description: "Those that former runs have seen."

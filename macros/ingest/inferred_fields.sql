@@ -7,5 +7,5 @@
         {%- set others = infer_fields(landing, files, has_objects=true) if landing.format == 'parquet' else commonest_types(record_texts(landing, files), wanted_names()) -%}
         {%- do fields.update(merge_fields(known, others)) -%}
     {%- endif -%}
-    {%- do return(fields) -%}
+    {%- do return(with_large_numbers_whole(landing, files, fields, known)) -%}
 {%- endmacro %}

@@ -202,3 +202,57 @@ macros:
       - name: field
         type: string
         description: "Name of the field."
+  - name: set_records_aside
+    docs: {show: false}
+    description: "Seeks the records over which Spark raises what no SQL can catch, and makes them failures; returns how many. Raises an error at more than resequencer__max_undecodable."
+  - name: _error_over_records
+    docs: {show: false}
+    description: "What Spark raises as it computes some records, or none."
+    arguments:
+      - name: computed
+        type: relation
+        description: "The view that computes all that a run computes of a record."
+      - name: stretch
+        type: string
+        description: "Which records, as SQL over intake_cursor."
+      - name: low
+        type: integer
+        description: "The lowest hash of a record."
+      - name: high
+        type: integer
+        description: "The highest one."
+  - name: _seek_records
+    docs: {show: false}
+    description: "Notes each record that raises, of those whose hash is in a range, by halving the range."
+    arguments:
+      - name: computed
+        type: relation
+        description: "The view that computes all that a run computes of a record."
+      - name: stretch
+        type: string
+        description: "Which records, as SQL over intake_cursor."
+      - name: low
+        type: integer
+        description: "The lowest hash of a record."
+      - name: high
+        type: integer
+        description: "The highest one."
+      - name: found
+        type: list[dict[string, string]]
+        description: "Those found so far, {error, record}; it is added to."
+  - name: _note_set_aside
+    docs: {show: false}
+    description: "Writes one row of resequencer__set_aside, and warns of it."
+    arguments:
+      - name: hash
+        type: string
+        description: "Of the record."
+      - name: error
+        type: string
+        description: "What Spark raises."
+      - name: record
+        type: string
+        description: "Its first characters."
+  - name: try_set_aside_again
+    docs: {show: false}
+    description: "Before a rebuild of the ledger, forgets the records that were set aside under other settings."

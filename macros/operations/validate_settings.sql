@@ -72,5 +72,6 @@
             {%- do check_messagebox(routed, flags.FULL_REFRESH) -%}
             {%- do make_messagebox() -%}
         {%- endif -%}
+        {%- do try_set_aside_again() -%}
     {%- endif -%}
 {%- endmacro %}

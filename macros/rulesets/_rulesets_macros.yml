@@ -320,6 +320,9 @@ macros:
       - name: substitution
         type: optional[dict[string, any]]
         description: "The substitution, checked; none leaves the text as it is."
+      - name: on_exit
+        type: bool
+        description: "Whether a reader of an outlet computes it, not a run; by default not."
   - name: template_expression
     docs: {show: false}
     description: "SQL of a ##name## template. Names are canonical columns or properties; the whole is null where one of them is missing."

@@ -12,7 +12,7 @@
         {%- set operation = ruleset.format[step] -%}
         {%- set value = namespace(sql=template_expression(operation.template, '') if operation.template is not none else field_expression(operation.field)) -%}
         {%- for substitution in operation.substitutions -%}
-            {%- set value.sql = substitution_expression(value.sql, substitution) -%}
+            {%- set value.sql = substitution_expression(value.sql, substitution, on_exit=true) -%}
         {%- endfor -%}
         {%- do values.update({operation.field: value.sql}) -%}
     {%- endif -%}

@@ -17,6 +17,7 @@
 {%- set fields = known_fields(arrivals) -%}
 {%- set types = column_types(fields) -%}
 {%- set risky = tried_columns() -%}
+{%- set aside = records_set_aside() -%}
 {%- for column in risky -%}
     {%- do types.update({column: column_type(types, column)}) -%}
 {%- endfor %}
@@ -275,7 +276,7 @@ final as (
         intake,
         place,
         -- What is no text could not be shown.
-        case when is_decoded then _raw else make_valid_utf8(_raw) end as raw_record,
+        {{ 'make_valid_utf8(_raw)' if owned else '_raw' }} as raw_record,
         case
             when _is_file
                 then concat(
@@ -320,3 +321,33 @@ final as (
 )
 
 select * from final
+{% if aside -%}
+-- Records over which Spark raises what no SQL can catch. It takes this condition down to where they are read, and computes nothing of them.
+where xxhash64(intake, raw_record) not in ({{ aside.values() | sum(start=[]) | join(', ') }})
+{% for detail, hashes in aside.items() -%}
+union all
+select
+    intake_cursor,
+    intake,
+    place,
+    raw_record,
+    {{ sql_text(detail) }} as undecodable,
+    md5(concat_ws(':', raw_record, intake, place)) as message_id,
+    null as sequence_id,
+    null as sequence_number,
+    null as sequence_total,
+    false as is_last,
+    null as arrived_at,
+    null as arrived_at_text,
+    null as message_type,
+    null as properties,
+    {% if has_parts -%}
+    file_path,
+    null as parts,
+    false as has_invalid_parts,
+    {% endif -%}
+    null as body
+from {{ raw_records(arrivals) }}
+where xxhash64(intake, raw_record) in ({{ hashes | join(', ') }})
+{% endfor -%}
+{% endif -%}

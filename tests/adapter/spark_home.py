@@ -40,6 +40,7 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.sql.codegen.wholeStage": "false",
         "spark.sql.codegen.factoryMode": "NO_CODEGEN",
         "spark.sql.adaptive.enabled": "false",
+        "spark.executor.killOnFatalError.depth": "0",
         "spark.buffer.pageSize": "1m",
         "spark.ui.enabled": "false",
         "spark.sql.ui.explainMode": "simple",

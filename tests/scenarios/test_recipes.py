@@ -119,8 +119,9 @@ def test_every_recipe_over_spark_connect(tmp_path: Path) -> None:
     """The same tests in a process of their own, as a process has one kind of Spark session."""
     with connect_server(tmp_path, memory="4g") as server:
         tests = f"{__file__}::test_a_recipe_gives_what_its_page_says"
+        aside = f"{Path(__file__).with_name('test_set_aside.py')}::test_a_text_that_is_too_long_for_a_pattern"
         done = subprocess.run(
-            [sys.executable, "-m", "pytest", "-q", "-m", "long", tests],
+            [sys.executable, "-m", "pytest", "-q", "-m", "long", aside, tests],
             env=os.environ | {"RESEQUENCER_TEST_REMOTE": server.address},
         )
     assert done.returncode == 0

@@ -269,3 +269,27 @@ def test_times_by_a_pattern(session: SparkSession, expressions: dict[str, str]) 
         texts = [text for text, _ in spelled]
         keys = [None if key is None else Decimal(key) / 1000 for _, key in spelled]
         assert not differences(texts, read(session, expressions[name], texts), keys), name
+
+
+@pytest.mark.parametrize("format", ["json", pytest.param("csv", marks=pytest.mark.long)])
+def test_one_fraction_in_a_first_file_rounds_no_large_number(project: Project, format: str) -> None:
+    """Nor does one large number make whole numbers of its neighbours."""
+    project.format = format
+    within = "meta.n" if format == "json" else "n"
+    project.variables["columns"] = {
+        "sequence_number": "n + 1",
+        "message_type": f"{within} + 2",
+        "body": "price * 2",
+    }
+    values = [("9007199254740993", "10.0"), ("2.5", "9007199254740993"), ("9007199254740995", "20.0")]
+    lines = [f'{{"n": {n}, "meta": {{"n": {n}}}, "price": {price}}}' for n, price in values]
+    project.land(f"1.{format}", lines if format == "json" else ["n,price", *map(",".join, values)])
+    project.run("--select", "+stg_resequencer__records")
+    found = project.query(
+        "select sequence_number, message_type, body from {s}.stg_resequencer__records order by place"
+    )
+    assert [tuple(row) for row in found] == [
+        ("9007199254740994", "9007199254740995", "20.0"),
+        (None, None, "1.8014398509481984E16"),
+        ("9007199254740996", "9007199254740997", "40.0"),
+    ]

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from dbt_common.exceptions import CompilationError, DbtBaseException, DbtRuntimeError
 from py4j.protocol import Py4JNetworkError
-from pyspark.errors import PySparkException
+from pyspark.errors import AnalysisException, PySparkException
 
 from resequencer.environment import JAVA_REMEDY, java_problem
 
@@ -30,6 +30,20 @@ _TOO_LONG_FOR_DERBY = "error was encountered trying to shrink LONG VARCHAR"
 _DISK_FULL = re.compile(r"No space left on device|Disk quota exceeded")
 _NO_ROOM = 2**20  # bytes
 _PATTERN_TOO_DEEP = re.compile(r"StackOverflowError.*?java\.util\.regex", re.DOTALL)
+_EXHAUSTED = re.compile(r"java\.lang\.(?:StackOverflowError|OutOfMemoryError).*")
+# A query that is wrong, or that stops on purpose.
+_OF_QUERY = re.compile(r"SQLSTATE: 42|\[USER_RAISED_EXCEPTION\]")
+# Which task it was, and where it ran.
+_TASK_PREFIX = re.compile(r".*?Job aborted due to stage failure: .*? executor [\w-]+\): ", re.DOTALL)
+
+
+class ComputationError(DbtRuntimeError):
+    """Spark has taken a query, and raised an error as it computed it: one record may be the cause."""
+
+    @property
+    def gist(self) -> str:
+        """What was raised, in one line that is the same wherever it was."""
+        return " ".join(_TASK_PREFIX.sub("", self.msg, 1).split())
 
 
 class ConfigurationError(CompilationError):
@@ -72,10 +86,10 @@ def view_too_long() -> DbtRuntimeError:
     )
 
 
-def pattern_too_deep() -> DbtRuntimeError:
+def pattern_too_deep() -> ComputationError:
     """Says that a regular expression recurses too far, and what to do about it."""
-    return DbtRuntimeError(
-        "A regular expression recurses too far for the length of a text: it exceeds Java's stack.\n"
+    return ComputationError(
+        "java.lang.StackOverflowError: a regular expression recurses too far for the length of a text.\n"
         "Write repeated groups such as (a|b)* as a class, [ab]*, or possessive, (?:a|b)*+; or cut the\n"
         "text in resequencer__columns: left(x, 10000)."
     )
@@ -152,6 +166,8 @@ def as_dbt_error(error: Exception, remote: str | None = None) -> DbtBaseExceptio
     dbt-spark makes a dbt error of AnalysisException only; every other one dbt would show as an internal error
     with a stack trace.
     """
+    if isinstance(error, ComputationError | ConfigurationError):
+        return error
     raised = error.__cause__ if isinstance(error.__cause__, PySparkException) else error
     # Some things stand only in the Java stack trace, at the end of a long chain of causes.
     everything = f"{raised}{getattr(raised, '_stackTrace', '')}"
@@ -171,6 +187,10 @@ def as_dbt_error(error: Exception, remote: str | None = None) -> DbtBaseExceptio
         return java_ended()
     if _OVERTAKEN.search(str(raised)):
         return overtaken()
+    # The plan that is shown with a wrong query may quote an error: that of a record which is set aside.
+    is_of_query = isinstance(raised, AnalysisException) or _OF_QUERY.search(str(raised))
+    if not is_of_query and (exhausted := _EXHAUSTED.search(everything)):
+        return ComputationError(exhausted.group())
     if isinstance(raised, DbtBaseException):
         return raised
     if remote and _SERVER_GONE in str(raised):
@@ -178,7 +198,8 @@ def as_dbt_error(error: Exception, remote: str | None = None) -> DbtBaseExceptio
     if remote and _SESSION_GONE.search(str(raised)):
         return server_unreachable(remote, "it was started anew meanwhile, or has ended this run's session")
     message = _PY4J_PREFIX.sub("", without_java_stack(str(raised)))
-    return DbtRuntimeError(message or type(raised).__name__)
+    kind = DbtRuntimeError if is_of_query else ComputationError
+    return kind(message or type(raised).__name__)
 
 
 @contextmanager

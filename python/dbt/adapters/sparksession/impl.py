@@ -3,24 +3,35 @@
 import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from multiprocessing.context import SpawnContext
 from threading import local
-from typing import Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 from uuid import uuid4
 
 from dbt.adapters.base import BaseRelation, PythonJobHelper, available
+from dbt.adapters.contracts.connection import AdapterResponse
 from dbt.adapters.events.logging import AdapterLogger
 from dbt.adapters.spark.connections import SparkConnectionMethod
 from dbt.adapters.spark.impl import SparkAdapter
+from dbt_common.clients.agate_helper import empty_table
 from dbt_common.exceptions import DbtRuntimeError
 
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager
-from dbt.adapters.sparksession.errors import ConfigurationError
+from dbt.adapters.sparksession.errors import ComputationError, ConfigurationError
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
 from dbt.adapters.sparksession.session import compute_once, forget, session_settings
 from dbt.adapters.sparksession.steps import PLANNED, RESOLVED, computed_once, nest_steps
 
+if TYPE_CHECKING:
+    import agate
+
 logger = AdapterLogger("Sparksession")
+
+T = TypeVar("T")
+_PACKAGE = "resequencer"
+# One among what is new, and one among the rows of a table that are looked at again.
+_SEARCHES = 2
 
 
 def _stop(message: str) -> NoReturn:
@@ -29,6 +40,8 @@ def _stop(message: str) -> NoReturn:
 
 # A view's property, as `show table extended` tells it.
 _VIEW_DEFINITION = re.compile(r"\bdbt\.view_definition=([0-9a-f]{32})\b")
+# How dbt begins to write an incremental model.
+_MAKES_MODELS_VIEW = re.compile(r"\s*create or replace temporary view \S+__dbt_tmp\b")
 
 
 def _catalog_name(relation: BaseRelation) -> tuple[str, str]:
@@ -42,6 +55,10 @@ class _LeftByModel(local):
     def __init__(self) -> None:
         self.views: list[str] = []
         self.tables: list[str] = []
+        # What makes its temporary views again: they keep the decoder that they were made with.
+        self.makings: list[Callable[[], Any]] = []
+        # For records that raise: what fails meanwhile starts no search of its own.
+        self.is_seeking = False
 
 
 class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
@@ -108,26 +125,90 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         views, rest = computed_once(query, in_parts=not self.is_over_thrift())
         # Of a model that writes several batches, the one before has been written.
         self._forget(self._model.views)
-        self._model.views = []
+        self._model.views, self._model.makings = [], []
         for name, step in views:
             logger.debug(f"Computed once, for all that read {name}:\n{step}")
-            if self.is_over_thrift():
-                self._compute_over_thrift(schema, name, step)
-            else:
-                # Much of it Spark computes at once, to see how to go on.
-                with self._at_work(step):
-                    compute_once(name, step)
+            make = partial(self._compute_step, schema, name, step)
+            self._past_records_that_raise(make)
             self._model.views.append(name)
+            self._model.makings.append(make)
             if after_step is not None and not step.startswith(RESOLVED) and not PLANNED.search(step):
                 after_step(name)
         return rest
 
-    def _compute_over_thrift(self, schema: str, name: str, step: str) -> None:
-        """A server keeps rows as a table: a temporary view it would plan anew for each that reads it."""
+    def _compute_step(self, schema: str, name: str, step: str) -> None:
+        if not self.is_over_thrift():
+            # Much of it Spark computes at once, to see how to go on.
+            with self._at_work(step):
+                compute_once(name, step)
+            return
+        # A server keeps rows as a table: a temporary view it would plan anew for each that reads it.
         table = f"{schema}.{name}_{uuid4().hex}"
         self._model.tables.append(table)
-        self.execute(f"create table {table} using parquet as {step}")
+        self.connections.execute(f"create table {table} using parquet as {step}")
         self.execute(f"create or replace temporary view {name} as select * from {table}")
+
+    @available.parse(lambda *_, **__: ("", empty_table()))  # type: ignore[untyped-decorator]
+    def execute(
+        self, sql: str, auto_begin: bool = False, fetch: bool = False, limit: int | None = None
+    ) -> tuple[AdapterResponse, "agate.Table"]:
+        """Runs a statement, past records that would end it.
+
+        Raises:
+            DbtRuntimeError: with Spark's message.
+        """
+        run = partial(self.connections.execute, sql, auto_begin, fetch, limit)
+        answer: tuple[AdapterResponse, agate.Table] = self._past_records_that_raise(run)
+        if _MAKES_MODELS_VIEW.match(sql):
+            self._model.makings.append(run)
+        return answer
+
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def error_of(self, query: str) -> str | None:
+        """What Spark raises as it computes a query, in one line; None if it raises nothing.
+
+        Raises:
+            DbtRuntimeError: the query is wrong, or Spark cannot be reached.
+        """
+        try:
+            self.connections.execute(query, fetch=True)
+        except ComputationError as error:
+            return error.gist
+        return None
+
+    def _past_records_that_raise(self, work: Callable[[], T]) -> T:
+        """Does the work of one of our models; where Spark raises over records, once more without them.
+
+        For what no SQL can catch (docs/decisions/0030-set-aside.md). Work that ends well pays nothing.
+        """
+        steps = [work]
+        for _ in range(_SEARCHES):
+            try:
+                return [step() for step in steps][-1]
+            except ComputationError:
+                is_ours = self.connections.get_thread_connection().name.startswith(f"model.{_PACKAGE}.")
+                if self._model.is_seeking or not is_ours or not self._set_records_aside():
+                    raise
+            steps = [*self._model.makings, work]
+        return [step() for step in steps][-1]
+
+    def _set_records_aside(self) -> bool:
+        """Whether the macro set_records_aside has found any.
+
+        Raises:
+            ConfigurationError: it has found too many.
+        """
+        self._model.is_seeking = True
+        try:
+            return bool(self.execute_macro("set_records_aside", project=_PACKAGE))
+        except ConfigurationError:
+            raise
+        except DbtRuntimeError as error:
+            # The model's own error is the one to be seen.
+            logger.debug(f"Could not look for records that raise: {error}")
+            return False
+        finally:
+            self._model.is_seeking = False
 
     @available.parse_none  # type: ignore[untyped-decorator]
     def session_setting(self, name: str) -> str | None:
@@ -174,7 +255,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         dbt-spark drops it after its last statement, so a failed merge would leave it behind.
         """
         super().post_model_hook(config, context)
-        views, self._model.views = self._model.views, []
+        views, self._model.views, self._model.makings = self._model.views, [], []
         if views or self._model.tables:
             self._clean_up(f"views {', '.join(views)}", lambda: self._forget(views))
         model: Any = getattr(config, "model", None)

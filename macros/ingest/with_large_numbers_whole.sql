@@ -1,0 +1,30 @@
+{% macro with_large_numbers_whole(landing, files, fields, known) -%}
+    {#-
+        The fields, {name: type}, of which one is bigint in place of double where the records of `files` have more whole numbers in it that a
+        double would round than numbers with a point or an exponent. So one 2.5 does not spoil its neighbours, nor does one large number.
+        Fields in `known` keep their type.
+    -#}
+    {%- set places, tests = [], [] -%}
+    {%- for column in tried_columns() -%}
+        {%- for name in spoken_fields(fields, column) if name not in known -%}
+            {%- for path in paths_within(settings().columns[column], name) if type_at(fields[name], path) == 'double' -%}
+                {%- set text = 'get_json_object(value, ' ~ sql_text("$['" ~ ([name] + path) | join("']['") ~ "']") ~ ')' -%}
+                {%- do places.append((name, path)) -%}
+                {%- do tests.append(
+                    'count_if(try_cast(' ~ text ~ ' as bigint) not between -9007199254740992 and 9007199254740992)'
+                    ~ ' > count_if(try_cast(' ~ text ~ ' as double) is not null and try_cast(' ~ text ~ ' as bigint) is null)'
+                ) -%}
+            {%- endfor -%}
+        {%- endfor -%}
+    {%- endfor -%}
+    {%- set whole = fields.copy() -%}
+    {%- if places -%}
+        {%- set answers = run_query(
+            'select ' ~ tests | join(', ') ~ ' from (select make_valid_utf8(coalesce(record_json, raw_record)) as value from (' ~ landing_records(landing, files) ~ '))'
+        ).rows[0] -%}
+        {%- for (name, path), is_whole in zip(places, answers) if is_whole -%}
+            {%- do whole.update({name: with_leaves(whole[name], [path], 'bigint')}) -%}
+        {%- endfor -%}
+    {%- endif -%}
+    {%- do return(whole) -%}
+{%- endmacro %}

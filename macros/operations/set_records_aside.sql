@@ -1,0 +1,32 @@
+{% macro set_records_aside() -%}
+    {#-
+        This project's adapter calls it where Spark has raised an error in a run. It seeks the records that raise it, by halving what is new, notes
+        them in resequencer__set_aside, and makes the decoder's view anew, in which they are failures then. Returns how many; 0: no record is the cause.
+        Raises an error at more than resequencer__max_undecodable: those stay noted, and the next run goes on behind them.
+    -#}
+    {%- set computed = model_relation('int_resequencer__forwarded' if has_subscriptions() else 'int_resequencer__routed') -%}
+    {%- if computed is none or flags.WHICH not in ['run', 'build'] -%}{%- do return(0) -%}{%- endif -%}
+    {%- set after = none if flags.FULL_REFRESH else (previous_batch(model_relation('resequencer__ledger')) or {}).get('arrivals_to') -%}
+    {%- set stretches = ['intake_cursor > ' ~ cursor_literal(after)] if after is not none else [] -%}
+    {#- Of a table, rows at and below the cursor are looked at again. -#}
+    {%- do stretches.append('true') if after is none or settings().arrivals_relation is not none -%}
+
+    {%- set found = [] -%}
+    {#- What fails over no record at all (too little memory, a file that cannot be read) is no record's doing. -#}
+    {%- for stretch in stretches if not found and _error_over_records(computed, stretch, 1, 0) is none -%}
+        {%- do _seek_records(computed, stretch, -9223372036854775808, 9223372036854775807, found) -%}
+    {%- endfor -%}
+    {%- if found -%}
+        {%- set decoder = graph.nodes['model.resequencer.stg_resequencer__records'] -%}
+        {%- do run_query('create or replace view ' ~ model_relation(decoder.name) ~ ' as ' ~ adapter.nest_steps(render(decoder.raw_code))) -%}
+    {%- endif -%}
+    {%- if found | length > settings().max_undecodable -%}
+        {%- do setting_error(
+            'resequencer__max_undecodable',
+            'is ' ~ settings().max_undecodable ~ ', and Spark raises an error over ' ~ found | length ~ ' records of this run, or more. These are set aside, and the next run goes on behind them.'
+            ~ ' The first: ' ~ found[0].error ~ ' The record: ' ~ found[0].record,
+            'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset, is wrong. Correct it and run with --full-refresh, which reads all records anew'
+        ) -%}
+    {%- endif -%}
+    {%- do return(found | length) -%}
+{%- endmacro %}

@@ -1,0 +1,11 @@
+{% macro try_set_aside_again() -%}
+    {#-
+        Before a rebuild of the ledger: forgets the records that were set aside under other settings than these, so that they are read anew.
+        No other run may: their verdict stands, and views that read them again would raise.
+    -#}
+    {%- set table = set_aside_table() -%}
+    {%- set rebuilt = ['model.resequencer.stg_resequencer__records', 'model.resequencer.resequencer__ledger'] | select('in', selected_resources) | list -%}
+    {%- if flags.FULL_REFRESH and flags.WHICH in ['run', 'build'] and rebuilt | length == 2 and load_relation(table.relation) is not none -%}
+        {%- do run_query('delete from ' ~ table.relation ~ ' where settings_hash <> ' ~ sql_text(table.settings)) -%}
+    {%- endif -%}
+{%- endmacro %}
