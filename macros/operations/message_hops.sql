@@ -4,7 +4,7 @@
         or of those of one ruleset and sequence. For `dbt show --inline`; `make why` prints it. It reads the ledger's history.
     -#}
     {%- set ledger, arrivals, attempts = model_relation('resequencer__ledger'), model_relation('resequencer__arrivals'), model_relation('resequencer__delivery_attempts') -%}
-    {%- set found = model_relation('resequencer__find_subscriptions') -%}
+    {%- set found, unrouted = model_relation('resequencer__find_subscriptions'), model_relation('resequencer__routing_failure') -%}
     {%- if ledger is none -%}
         {%- do return('select null as hop where false') -%}
     {%- endif -%}
@@ -16,6 +16,15 @@
         {{ decided_messages(ledger) }} and {{ asked | join(' and ') }}
     ),
 
+    {% if found is not none -%}
+    unordered as (
+        -- Messages in no queue of an ordered subscription: the ledger knows nothing of them.
+        select cast(null as string) as ruleset, sequence_id, message_id, intake, place
+        from {{ model_relation('int_resequencer__forwarded') }} as records
+        left anti join ({{ decided_messages(ledger) }} and {{ asked[0] }}) as decided using (intake, place)
+    ),
+
+    {% endif -%}
     hops as (
         {% if arrivals is not none and settings().arrivals_relation is none -%}
         select
@@ -49,9 +58,16 @@
         from entries
         union all
         {% if found is not none -%}
-        select {{ common }}, 3, found.routed_at, 'routed', concat_ws(', ', concat('to ', found.subscription), concat('by its group ', found.matched_group)), found.batch_id
-        from entries
+        select {{ common }}, 3, found.routed_at, 'routed', concat_ws(', ', concat('to ', found.subscription), concat('by its group ', found.matched_group), case when found.status_code <> 1 then 'into its suspended queue' end), found.batch_id
+        from (select {{ common }} from entries union all select {{ common }} from unordered as entries where {{ asked | join(' and ') }}) as entries
         inner join {{ found }} as found on found.intake = entries.intake and found.place = entries.place
+        union all
+        {% endif -%}
+        {% if found is not none and unrouted is not none -%}
+        select {{ common }}, 3, unrouted.failed_at, 'not routed', concat_ws(', ', unrouted.reason, unrouted.status, unrouted.advice), cast(null as bigint)
+        from (select * from unordered where {{ asked | join(' and ') }}) as entries
+        inner join {{ model_relation('int_resequencer__publications') }} as published on published.intake = entries.intake and published.place = entries.place
+        inner join {{ unrouted }} as unrouted on unrouted.message_uid = published.message_uid and unrouted.status <> 'rerouted'
         union all
         {% endif -%}
         select

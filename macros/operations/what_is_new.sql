@@ -1,7 +1,7 @@
 {% macro what_is_new() -%}
     {#-
         Operation of a run that stays (python -m resequencer.follow): logs as JSON whether a whole run would find something to do. Nothing
-        is written, and no record read.
+        is written, and no record read but those that are new in a topic.
           marks    by the name of its setting, of each input a text that is another one once something has landed there (input_mark)
           is_due   something falls due by now, though nothing has landed
         By the time of now: a clock that is set to anything else moves with what lands, or not at all.
@@ -10,7 +10,9 @@
         {%- set checked = settings() -%}
         {%- set arrivals = {'relation': checked.arrivals_relation} if checked.arrivals_relation is not none else checked.landing -%}
         {%- set marks = {'arrivals': input_mark(arrivals, checked.arrivals_cursor)} -%}
-        {%- for name, input in {'deliveries': checked.deliveries, 'actions': checked.actions, 'counter': checked.counter}.items() if input is not none -%}
+        {#- Subscriptions are an input where a table or files hold them. -#}
+        {%- for name in ['deliveries', 'actions', 'counter', 'subscriptions'] if checked[name] is mapping -%}
+            {%- set input = checked[name] -%}
             {%- do marks.update({name: input_mark(input, input.get('cursor'))}) -%}
         {%- endfor -%}
 

@@ -16,22 +16,31 @@
             ) -%}
         {%- elif places | length > 1 -%}
             {%- set lines = [] -%}
-            {%- for place in places[:20] -%}{%- do lines.append('  RULESET=' ~ place[0] ~ ' SEQUENCE=' ~ place[1]) -%}{%- endfor -%}
+            {%- for place in places[:20] -%}{%- do lines.append(
+                (' RULESET=' ~ place[0] if place[0] is not none else '') ~ (' SEQUENCE=' ~ place[1] if place[1] is not none else '') or ' (one that has neither)'
+            ) -%}{%- endfor -%}
             {%- do exceptions.raise_compiler_error(
                 message_id ~ ' is the id of messages of ' ~ places | length ~ ' sequences. Say which, by one of these or both:\n' ~ lines | join('\n')
             ) -%}
         {%- endif -%}
 
-        {%- set of_sequence = 'ruleset <=> ' ~ (sql_text(places[0][0]) if places[0][0] is not none else 'null') ~ ' and sequence_id = ' ~ (sql_text(places[0][1]) if places[0][1] is not none else 'null') -%}
+        {%- set of_sequence = 'ruleset <=> ' ~ sql_text(places[0][0]) ~ ' and sequence_id <=> ' ~ sql_text(places[0][1]) -%}
         {%- set is_it = 'message_id = ' ~ sql_text(message_id) -%}
-        {%- set verdict = hops | rejectattr('hop', 'in', ['landed', 'arrived', 'routed', 'handed on']) | list | last -%}
-        {%- set lines = ['', message_id ~ ' (ruleset ' ~ places[0][0] ~ ', sequence ' ~ places[0][1] ~ '): ' ~ verdict.hop ~ ', ' ~ verdict.what, ''] -%}
+        {%- set verdicts = hops | rejectattr('hop', 'in', ['landed', 'arrived', 'routed', 'handed on']) | list -%}
+        {#- Of a message that came several times, the copy that counts. One that is not ordered has no verdict: it is routed. -#}
+        {%- set counting = verdicts | selectattr('hop', 'in', ['released', 'held']) | list or verdicts -%}
+        {%- set headline = counting[0].hop ~ ', ' ~ counting[0].what if counting else 'routed ' ~ (hops | map(attribute='what') | unique | list)[:5] | join('; ') -%}
+        {%- set lines = [
+            '', message_id ~ ' (ruleset ' ~ (places[0][0] or 'none') ~ ', sequence ' ~ (places[0][1] or 'none') ~ '): ' ~ headline
+            ~ ('; it came ' ~ verdicts | length ~ ' times' if verdicts | length > 1 else ''), '',
+        ] -%}
         {%- for row in run_query('select freed_by from ' ~ pending ~ ' where ' ~ of_sequence ~ ' and ' ~ is_it ~ ' and freed_by is not null').rows if pending is not none -%}
             {%- do lines.extend(['It waits for ' ~ row[0] ~ '.', '']) -%}
         {%- endfor -%}
-        {%- for row in hops -%}
+        {%- for row in hops[:20] -%}
             {%- do lines.append('%-26s  %-10s %s' | format(row.at | string if row.at is not none else '', row.hop, row.what)) -%}
         {%- endfor -%}
+        {%- do lines.append('… and ' ~ (hops | length - 20) ~ ' more hops: message_hops has all (docs/why.md)') if hops | length > 20 -%}
 
         {#- By key, as the sequence is ordered; what cannot be ordered has none. -#}
         {%- set line = decided_messages(ledger) ~ ' and ' ~ of_sequence -%}
@@ -40,7 +49,7 @@
             ~ 'select coalesce(cast(sequence_number as string), sort_key) as key, message_id, ' ~ is_it ~ ' as is_it, disposition, reason, settled_at, release_position,'
             ~ ' row_number() over (order by epoch, sequence_number, key_value, effective_arrived_at, intake, place) as nth from (' ~ line ~ '))) where nth between first_nth - 4 and last_nth + 4 order by nth limit 20'
         ).rows -%}
-        {%- do lines.extend(['', 'Before and after it in its sequence', '%-3s %-20s %-32s %-9s %-26s %s' | format('', 'key', 'message', 'where', 'since', 'why')]) -%}
+        {%- do lines.extend(['', 'Before and after it in its sequence', '%-3s %-20s %-32s %-9s %-26s %s' | format('', 'key', 'message', 'where', 'since', 'why')]) if around -%}
         {%- for row in around -%}
             {%- do lines.append(('%-3s %-20s %-32s %-9s %-26s %s' | format(
                 '>' if row.is_it else '', (row.key or '')[:20], (row.message_id or '')[:32], 'held' if row.disposition == 'pending' else row.disposition,

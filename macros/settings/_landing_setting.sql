@@ -40,5 +40,8 @@
     {%- if records is not none and (format != 'text' or records is not string or not records.strip()) -%}
         {%- do setting_error(setting ~ '.records', 'is ' ~ records | tojson ~ ' with the format ' ~ format, "with the format text, SQL of an array of texts over value, such as {{ hl7_messages('value') }}") -%}
     {%- endif -%}
-    {%- do return({'setting': setting, 'format': format, 'path': path, 'options': options, 'schema': schema, 'records': with_macros(records)}) -%}
+    {#- Secrets come from the environment: {{ env_var('KAFKA_JAAS') }}. -#}
+    {%- set given = {} -%}
+    {%- for option in options -%}{%- do given.update({option: with_macros(options[option])}) -%}{%- endfor -%}
+    {%- do return({'setting': setting, 'format': format, 'path': with_macros(path), 'options': given, 'schema': schema, 'records': with_macros(records)}) -%}
 {%- endmacro %}

@@ -30,7 +30,7 @@
         'start_after': (entry.get('start_after') is not none, 'by which a sequence waits to begin'),
         'session_size': (entry.get('session_size') is not none, 'by which messages leave out of turn'),
         'bake_time: auto': (entry.get('bake_time') == 'auto', 'and how late a message was is not known from its number alone'),
-        'restart.repeat': (field == 'span_to' and entry.get('restart') is mapping and entry.restart.get('repeat'), 'and equal keys are no repeats of each other'),
+        'restart.repeat': (field == 'span_to' and entry.get('restart') is mapping and entry.restart.get('repeat') | string | lower == 'true', 'and equal keys are no repeats of each other'),
         'reopen_after': (entry.get('reopen_after') is not none, 'and which of its messages have come is not kept'),
         'expire_after': (entry.get('expire_after') is not none, 'by which an epoch would end with what it holds'),
         'on_failure: terminate': (entry.get('on_failure') == 'terminate', 'by which an epoch would end with what it holds'),

@@ -2,13 +2,14 @@
 
 `python -m resequencer.follow [--every 10s] [-- ARGUMENTS FOR DBT RUN]`, from the project's root. The project
 is parsed once, and Spark started once. Every so often the macro `what_is_new` looks for what is new, which
-reads no records; each run is a `dbt run`. Ctrl-C and SIGTERM end it. After an error it waits, longer each
+reads no file; each run is a `dbt run`. Ctrl-C and SIGTERM end it. After an error it waits, longer each
 time. After a kill it can be started again: its first run does what was left.
 """
 
 from __future__ import annotations
 
 import argparse
+import gc
 import json
 import os
 import re
@@ -28,6 +29,7 @@ from resequencer.main_job import common_arguments, problem_before_start
 LOOK_MACRO = "what_is_new"
 CONFIGURATION = (Path("dbt_project.yml"), Path("profiles.yml"))
 LONGEST_WAIT_SECONDS = 300.0
+RUNS_BETWEEN_COLLECTIONS = 10
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0}
 
 
@@ -61,6 +63,8 @@ class Follower:
     manifest: Any = field(default=None, repr=False)
     configured_at: list[float] = field(default_factory=list)
     marks: Mapping[str, str] | None = None
+    runs: int = 0
+    warned_of: str = ""
 
     def turn(self) -> None:
         """One look, and a run if something is new.
@@ -81,6 +85,9 @@ class Follower:
                 raise
             self.marks = news.marks
             say(f"{'; '.join(came_to)}; done in {time.monotonic() - started:.1f} s")
+            self.runs += 1
+            if self.runs % RUNS_BETWEEN_COLLECTIONS == 0:
+                collect_garbage()
 
     def parse(self) -> None:
         """Parse the project, unless that has been done since its configuration last changed.
@@ -107,9 +114,15 @@ class Follower:
             self.invoke(
                 *("--quiet", "--log-level-file", "none", "--no-write-json", "run-operation", LOOK_MACRO),
                 *common_arguments(self.arguments),
-                callbacks=[partial(keep_news, found.append)],
+                callbacks=[partial(keep_news, found.append), self.warn_once],
             )
         return found[0]
+
+    def warn_once(self, event: Any) -> None:
+        """Of all that dbt tells in a look (`event`), print a warning, unless it was the last one, too."""
+        if event.info.name == "JinjaLogWarning" and event.data.msg != self.warned_of:
+            self.warned_of = event.data.msg
+            say(self.warned_of)
 
     def invoke(self, *arguments: str, callbacks: Sequence[Callable[[Any], None]] = ()) -> Any:
         """Call dbt in this process; what the command gives.
@@ -152,6 +165,19 @@ def forget_compiled(manifest: Any) -> None:
         if hasattr(node, "extra_ctes_injected"):
             node.compiled, node.compiled_code = False, None
             node.extra_ctes, node.extra_ctes_injected = [], False
+
+
+def collect_garbage() -> None:
+    """Free what runs have left behind.
+
+    Spark lets go of a run's rows and files only once Python and then Java have collected what names them. By
+    themselves they do that as memory runs short, so the process would grow until it does.
+    """
+    from pyspark import SparkContext
+
+    gc.collect()
+    if SparkContext._jvm is not None:
+        SparkContext._jvm.System.gc()
 
 
 def wait_after(failures: int, every: float) -> float:

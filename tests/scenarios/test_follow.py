@@ -145,7 +145,9 @@ def test_each_kind_of_input_is_looked_at(project: Project) -> None:
     )
     spark("create table {s}.sent (message_id string, outcome string, at string) using parquet")
     spark("create view {s}.outcomes as select * from {s}.sent")
+    spark("create table {s}.subscribers (name string, match string) using delta")
     settings: dict[str, Any] = {
+        "subscriptions": {"relation": f"{project.schema}.subscribers"},
         "actions": {"relation": f"{project.schema}.acts"},
         "deliveries": {"relation": f"{project.schema}.outcomes"},
     }
@@ -153,7 +155,8 @@ def test_each_kind_of_input_is_looked_at(project: Project) -> None:
     project.land("1.json", ["{}"])
     spark("insert into {s}.acts values ('a', 'resume', 'all', 's', '2026-05-01T00:00:00Z')")
     spark("insert into {s}.sent values ('m', 'delivered', '2026-05-01T00:00:00Z')")
-    landed = ["actions landed", "arrivals landed", "deliveries landed"]
+    spark("insert into {s}.subscribers values ('all', 'all')")
+    landed = ["actions landed", "arrivals landed", "deliveries landed", "subscriptions landed"]
     assert looked(project, **settings).since(before.marks) == landed
 
 

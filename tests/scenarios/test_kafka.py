@@ -35,11 +35,12 @@ def read(project: Project) -> list[tuple[str, int]]:
 
 
 @pytest.mark.usefixtures("verdicts_only")
-def test_each_record_is_read_once(project: Project, broker: Broker) -> None:
+def test_each_record_is_read_once(project: Project, broker: Broker, monkeypatch: pytest.MonkeyPatch) -> None:
     assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     broker.create("orders", 2)
+    monkeypatch.setenv("ORDERS_TOPIC", "orders")  # as secrets are given
     project.variables |= {
-        "landing": broker.landing(subscribe="orders"),
+        "landing": broker.landing(subscribe="{{ env_var('ORDERS_TOPIC') }}"),
         "rulesets": [{"name": "orders", "start": 1}],
         "columns": {"message_id": "concat(topic, '-', partition, '-', offset)"},
     }

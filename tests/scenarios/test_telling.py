@@ -59,6 +59,7 @@ def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
     assert at_end == [
         "batch 1: 4 arrived: 1 released, 1 bypassed (1 duplicate), 1 failed (1 undecodable), 0 of no ruleset, 1 held (1 waiting_for_predecessor)",
     ]
+    assert re.search(r"m1 \(.*\): released, .*; it came 2 times", why(project, capsys, message_id="m1"))
     held = why(project, capsys, message_id="m3")
     assert "m3 (ruleset orders, sequence s): held, waiting_for_predecessor" in held
     assert "It waits for number 2, or its bake time, which ends at 2026-05-01 00:01:10" in held
@@ -80,6 +81,27 @@ def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
     other = why(project, capsys, message_id="m4", ruleset="others")
     assert "m4 (ruleset others, sequence s): held" in other
     assert "is no message" in why(project, capsys, success=False, message_id="m9")
+
+
+@pytest.mark.long
+def test_why_knows_messages_of_no_ordered_subscription(
+    project: Project, capsys: pytest.CaptureFixture[str]
+) -> None:
+    project.variables["subscriptions"] = [
+        {"name": "orders", "match": {"kind": "order"}},
+        {"name": "halted", "match": {"kind": "order"}, "status": "stopped"},
+    ]
+    project.land("1.json", [message(1, "00:00"), message(2, "00:01", kind="letter")])
+    routing = ("+resequencer__find_subscriptions", "+resequencer__routing_failure", "+resequencer__ledger")
+    project.run("--select", *routing, as_of=f"{AT}01:00Z")
+    for id, parts in {
+        "m1": ["): routed to ", "to orders", "into its suspended queue"],
+        "m2": ["): not routed, ", "open"],
+    }.items():
+        done = project.invoke("run-operation", "why", "--args", f"{{message_id: {id}}}")
+        said = capsys.readouterr().out
+        assert done.success, said
+        assert all(part in said for part in parts), said
 
 
 def test_the_arguments_of_make_why() -> None:
