@@ -34,7 +34,8 @@
             '', message_id ~ ' (ruleset ' ~ (places[0][0] or 'none') ~ ', sequence ' ~ (places[0][1] or 'none') ~ '): ' ~ headline
             ~ ('; it came ' ~ verdicts | length ~ ' times' if verdicts | length > 1 else ''), '',
         ] -%}
-        {%- for row in run_query('select freed_by from ' ~ pending ~ ' where ' ~ of_sequence ~ ' and ' ~ is_it ~ ' and freed_by is not null').rows if pending is not none -%}
+        {%- set waits = run_query('select freed_by from ' ~ pending ~ ' where ' ~ of_sequence ~ ' and ' ~ is_it ~ ' and freed_by is not null').rows if pending is not none else [] -%}
+        {%- for row in waits -%}
             {%- do lines.extend(['It waits for ' ~ row[0] ~ '.', '']) -%}
         {%- endfor -%}
         {%- for row in hops[:20] -%}
