@@ -9,5 +9,5 @@
     {%- set said = sql_text('null, by ' ~ settings().written_columns[column]) -%}
     {%- if not names -%}{%- do return(said) -%}{%- endif -%}
     {%- set values = tried_text('to_json(struct(' ~ names | join(', ') ~ "), map('ignoreNullFields', 'false'))") -%}
-    {%- do return('concat(' ~ said ~ ", ', where ', coalesce(left(" ~ values ~ ", 200), 'nothing can be shown'), " ~ sql_text(', read as ' ~ types | join(', ')) ~ ')') -%}
+    {%- do return('concat(' ~ said ~ ", ', where ', coalesce(left(" ~ values ~ ", 200), 'nothing can be shown'), " ~ sql_text(', read as ' ~ types | join(', ') ~ ' (a value that does not fit is null: see raw_record)') ~ ')') -%}
 {%- endmacro %}

@@ -90,8 +90,8 @@ def pattern_too_deep() -> ComputationError:
     """Says that a regular expression recurses too far, and what to do about it."""
     return ComputationError(
         "java.lang.StackOverflowError: a regular expression recurses too far for the length of a text.\n"
-        "Write repeated groups such as (a|b)* as a class, [ab]*, or possessive, (?:a|b)*+; or cut the\n"
-        "text in resequencer__columns: left(x, 10000)."
+        "Look in match, key_substitution and resequencer__columns for a group that is repeated. Write\n"
+        "(a|b)* as [ab]* or (?:a|b)*+, and (.|\\n)* as (?s).*; or cut the text: left(x, 10000)."
     )
 
 
