@@ -148,7 +148,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         self.connections.execute(f"create table {table} using parquet as {step}")
         self.execute(f"create or replace temporary view {name} as select * from {table}")
 
-    @available.parse(lambda *_, **__: ("", empty_table()))  # type: ignore[untyped-decorator]
+    @available.parse(lambda *_, **__: ("", empty_table()))  # type: ignore[untyped-decorator, no-untyped-call]
     def execute(
         self, sql: str, auto_begin: bool = False, fetch: bool = False, limit: int | None = None
     ) -> tuple[AdapterResponse, "agate.Table"]:
