@@ -10,6 +10,7 @@ unit_tests:
       macros:
         # The fixture is no table whose record_schema could be asked.
         load_relation: null
+        records_set_aside: {}
       vars:
         resequencer__landing: {format: json, path: seeds/landing}
         resequencer__arrivals_relation: null
