@@ -455,7 +455,9 @@ class MessageBox:
         self._end(instance, at)
 
     def _end_failure(self, failure: Failure, report: Report, at: float) -> str | None:
-        if report.action != "terminate" or failure.status != "open":
+        if failure.status != "open":
+            return "unknown_instance"  # as any that has ended
+        if report.action != "terminate":
             return "not_applicable"
         self.rules.add("terminate a routing failure")
         failure.status, failure.settled_at = "terminated", at
