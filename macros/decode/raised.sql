@@ -9,20 +9,11 @@
     {%- if modules.re.search('\\b_raw\\b', expression) -%}
         {%- do names.append("if(length(_raw) > 80, concat(left(_raw, 80), '… crc32 ', crc32(_raw)), _raw) as _raw") -%}
     {%- endif -%}
-    case
-        when _is_readable and _tried_{{ column }} is null
-            then case
-                when {{ raises(as_text) }}
-                    {#- A map that is there, and of which Spark cannot read again what it has written: a key of 50,000 characters. #}
-                    {%- if types[column] == 'map<string,string>' %}
-                    or {{ tried_text(as_text) }} is not null
-                    {%- endif %}
-                    then concat(
-                        {{ sql_text(column ~ raised_over() ~ settings().written_columns[column]) }}
-                        {%- if names %},
-                        coalesce(left(concat(', where ', {{ tried_text('to_json(struct(' ~ names | join(', ') ~ '))') }}), 300), '')
-                        {%- endif %}
-                    )
-            end
-    end
+    {%- set said = sql_text(column ~ raised_over() ~ settings().written_columns[column]) -%}
+    {%- if names -%}
+        {%- set said = said ~ " || coalesce(left(', where ' || " ~ tried_text('to_json(struct(' ~ names | join(', ') ~ '))') ~ ", 300), '')" -%}
+    {%- endif -%}
+    {#- A map may also be there, and Spark unable to read again what it has written: a key of 50,000 characters. -#}
+    {%- set has_raised = raises(as_text, or_gives=types[column] == 'map<string,string>') -%}
+    case when _is_readable and _tried_{{ column }} is null then case when {{ has_raised }} then {{ said }} end end
 {%- endmacro %}

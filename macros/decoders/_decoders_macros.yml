@@ -31,13 +31,6 @@ macros:
   - name: hl7_unescaped
     docs: {show: false}
     description: "SQL of a value of HL7 v2 without its escape sequences; as it is where it has separators in it."
-    arguments:
-      - name: value
-        type: string
-        description: "SQL of the value."
-      - name: signs
-        type: dict[string, string]
-        description: "SQL of the characters field, component, repetition, escape, subcomponent and truncation of the message."
   - name: xml
     description: "SQL of what an XPath finds first in an XML document, as text; null where it finds nothing, and of what is no XML. For resequencer__columns and for queries."
     arguments:

@@ -1,32 +1,26 @@
-{% macro hl7_unescaped(value, signs) -%}
+{% macro hl7_unescaped() -%}
     {#-
-        A value of HL7 without its escape sequences, as SQL: \F\ \S\ \T\ \R\ \E\ \P\ are the separators, \X…\ bytes in hexadecimal; \H\, \.br\ and what
-        else says how to show it stay. So does a value with separators in it: behind an escape they would look like those between its parts.
-        Between two escape characters stands a sequence, so every other part of the value is one; one that does not end is none.
+        `_v`, a value of HL7, without its escape sequences, as SQL within that of `hl7`: \F\ \S\ \T\ \R\ \E\ \P\ are the separators, \X…\ bytes in
+        hexadecimal; \H\, \.br\ and what else says how to show it stay. So does a value with separators in it: behind an escape they would look
+        like those between its parts. Between two escape characters `_e` stands a sequence, so every other part `_p` of the value is one (`_n` counts
+        the parts `_ps`); one that does not end is none.
     -#}
-    {%- set bytes = 'unhex(substr(_hl7_part, 2))' -%}
     {%- set part -%}
         case
-            when _hl7_place % 2 = 0 then _hl7_part
-            when _hl7_place + 1 = size(_hl7_parts) then concat({{ signs.escape }}, _hl7_part)
-            when _hl7_part = 'F' then {{ signs.field }}
-            when _hl7_part = 'S' then {{ signs.component }}
-            when _hl7_part = 'T' then {{ signs.subcomponent }}
-            when _hl7_part = 'R' then {{ signs.repetition }}
-            when _hl7_part = 'E' then {{ signs.escape }}
-            when _hl7_part = 'P' then {{ signs.truncation }}
-            when _hl7_part rlike '^X(?:[0-9A-Fa-f]{2})+$'
-                then coalesce(try_validate_utf8(cast({{ bytes }} as string)), decode({{ bytes }}, 'ISO-8859-1'))
-            else concat({{ signs.escape }}, _hl7_part, {{ signs.escape }})
+            when _n % 2 = 0 then _p
+            when _n + 1 = size(_ps) then _e || _p
+            {#- In the order in which the header has them. #}
+            when _p rlike '^[FSRETP]\\z' then substr(_s, instr('FSRETP', _p), 1)
+            when _p rlike '^X(?:[0-9A-Fa-f]{2})+$'
+                then coalesce(try_validate_utf8(string(unhex(substr(_p, 2)))), decode(unhex(substr(_p, 2)), 'ISO-8859-1'))
+            else _e || _p || _e
         end
     {%- endset -%}
-    {%- set parts = 'split(' ~ value ~ ", concat('\\\\Q', " ~ signs.escape ~ ", '\\\\E'))" -%}
-    {%- set separators = [] -%}
-    {%- for name in ['component', 'repetition', 'subcomponent'] -%}
-        {%- do separators.append(signs[name] ~ " <> '' and contains(" ~ value ~ ', ' ~ signs[name] ~ ')') -%}
-    {%- endfor -%}
-    case
-        when {{ signs.escape }} = '' or not contains({{ value }}, {{ signs.escape }}) or {{ separators | join(' or ') }} then {{ value }}
-        else {{ with_value('_hl7_parts', parts, "array_join(transform(_hl7_parts, (_hl7_part, _hl7_place) -> " ~ part ~ "), '')") }}
-    end
+    {%- set whole -%}
+        case
+            when _e = '' or not contains(_v, _e) or translate(_v, substr(_s, 2, 2) || substr(_s, 5, 1), '') <> _v then _v
+            else {{ with_value('_ps', "split(_v, concat('\\\\Q', _e, '\\\\E'))", 'array_join(transform(_ps, (_p, _n) -> ' ~ part ~ "), '')") }}
+        end
+    {%- endset -%}
+    {%- do return(with_value('_e', 'substr(_s, 4, 1)', whole.split() | join(' ')) | replace(', ', ',') | replace(' || ', '||')) -%}
 {%- endmacro %}
