@@ -462,6 +462,9 @@ macros:
       - name: expression
         type: string
         description: "SQL of a text."
+      - name: or_gives
+        type: bool
+        description: "Whether it is true, too, where the expression gives a text that is not empty."
   - name: reads_rows
     docs: {show: false}
     description: "Whether records are rows of a table, whose columns have their types."
@@ -657,7 +660,10 @@ macros:
         description: "The table resequencer__arrivals; none where a table is read where it lies."
   - name: set_aside_table
     docs: {show: false}
-    description: "Where records are noted that were set aside, and the hash of the settings under which they raise: {relation, settings}."
+    description: "The table in which records are noted that were set aside."
+  - name: record_hash
+    docs: {show: false}
+    description: "SQL of the number by which a record that is set aside is known: of its file (or cursor) and its text."
   - name: records_set_aside
     docs: {show: false}
     description: "The records that are set aside: {what Spark raised: [hash of a record]}."

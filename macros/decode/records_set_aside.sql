@@ -2,8 +2,8 @@
     {#- The records that are set aside: {what Spark raised: [hash of a record]}. A lake that has none is not asked. -#}
     {%- set table = set_aside_table() if execute else none -%}
     {%- set aside = {} -%}
-    {%- if table is not none and load_relation(table.relation) is not none -%}
-        {%- for row in run_query('select distinct detail, cast(record_hash as string) from ' ~ table.relation ~ ' order by all').rows -%}
+    {%- if table is not none and load_relation(table) is not none -%}
+        {%- for row in run_query('select distinct detail, cast(record_hash as string) from ' ~ table ~ ' order by all').rows -%}
             {%- do aside.setdefault(row[0], []).append(row[1]) -%}
         {%- endfor -%}
     {%- endif -%}

@@ -205,13 +205,22 @@ macros:
   - name: set_records_aside
     docs: {show: false}
     description: "Seeks the records over which Spark raises what no SQL can catch, and makes them failures; returns how many. Raises an error at more than resequencer__max_undecodable."
+  - name: _computed_of_records
+    docs: {show: false}
+    description: "All that a run computes of each record, as SQL of a relation: intake_cursor, intake, raw_record, computed (JSON). None before its views are there."
+  - name: _subscription_patterns
+    docs: {show: false}
+    description: "The regular expressions that subscriptions try on messages, each once: [[property, pattern]]."
+  - name: _computing_hash
+    docs: {show: false}
+    description: "A hash of the settings that say what is computed over a record."
   - name: _error_over_records
     docs: {show: false}
     description: "What Spark raises as it computes some records, or none."
     arguments:
       - name: computed
-        type: relation
-        description: "The view that computes all that a run computes of a record."
+        type: string
+        description: "SQL of the relation that _computed_of_records gives."
       - name: stretch
         type: string
         description: "Which records, as SQL over intake_cursor."
@@ -226,8 +235,8 @@ macros:
     description: "Notes each record that raises, of those whose hash is in a range, by halving the range."
     arguments:
       - name: computed
-        type: relation
-        description: "The view that computes all that a run computes of a record."
+        type: string
+        description: "SQL of the relation that _computed_of_records gives."
       - name: stretch
         type: string
         description: "Which records, as SQL over intake_cursor."

@@ -5,7 +5,7 @@
     -#}
     {%- if found | length <= settings().max_undecodable and _error_over_records(computed, stretch, low, high) is not none -%}
         {%- set least, most, record = run_query(
-            'select cast(min(hash) as string), cast(max(hash) as string), min(record) from (select xxhash64(intake, raw_record) as hash, left(raw_record, 200) as record from '
+            'select cast(min(hash) as string), cast(max(hash) as string), min(record) from (select ' ~ record_hash() ~ ' as hash, left(raw_record, 200) as record from '
             ~ raw_records(model_relation('resequencer__arrivals')) ~ ' where ' ~ stretch ~ ') where hash >= ' ~ low ~ ' and hash <= ' ~ high
         ).rows[0] -%}
         {%- if least != most -%}

@@ -4,7 +4,7 @@
         them in resequencer__set_aside, and makes the decoder's view anew, in which they are failures then. Returns how many; 0: no record is the cause.
         Raises an error at more than resequencer__max_undecodable: those stay noted, and the next run goes on behind them.
     -#}
-    {%- set computed = model_relation('int_resequencer__forwarded' if has_subscriptions() else 'int_resequencer__routed') -%}
+    {%- set computed = _computed_of_records() -%}
     {%- if computed is none or flags.WHICH not in ['run', 'build'] -%}{%- do return(0) -%}{%- endif -%}
     {%- set after = none if flags.FULL_REFRESH else (previous_batch(model_relation('resequencer__ledger')) or {}).get('arrivals_to') -%}
     {%- set stretches = ['intake_cursor > ' ~ cursor_literal(after)] if after is not none else [] -%}
@@ -25,7 +25,7 @@
             'resequencer__max_undecodable',
             'is ' ~ settings().max_undecodable ~ ', and Spark raises an error over ' ~ found | length ~ ' records of this run, or more. These are set aside, and the next run goes on behind them.'
             ~ ' The first: ' ~ found[0].error ~ ' The record: ' ~ found[0].record,
-            'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset, is wrong. Correct it and run with --full-refresh, which reads all records anew'
+            'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset or a subscription, is wrong. Correct it and run with --full-refresh, which reads all records anew'
         ) -%}
     {%- endif -%}
     {%- do return(found | length) -%}

@@ -5,7 +5,7 @@
     -#}
     {%- set table = set_aside_table() -%}
     {%- set rebuilt = ['model.resequencer.stg_resequencer__records', 'model.resequencer.resequencer__ledger'] | select('in', selected_resources) | list -%}
-    {%- if flags.FULL_REFRESH and flags.WHICH in ['run', 'build'] and rebuilt | length == 2 and load_relation(table.relation) is not none -%}
-        {%- do run_query('delete from ' ~ table.relation ~ ' where settings_hash <> ' ~ sql_text(table.settings)) -%}
+    {%- if flags.FULL_REFRESH and flags.WHICH in ['run', 'build'] and rebuilt | length == 2 and load_relation(table) is not none -%}
+        {%- do run_query('delete from ' ~ table ~ ' where settings_hash <> ' ~ sql_text(_computing_hash())) -%}
     {%- endif -%}
 {%- endmacro %}

@@ -33,6 +33,7 @@ publishable as (
         counted.intake_cursor,
         counted.intake,
         counted.place,
+        counted.raw_record,
         counted.file_path,
         counted.body,
         counted.parts,
@@ -132,7 +133,8 @@ final as (
         {% for column in settings().publisher -%}
         _{{ column }} as {{ column }},
         {% endfor -%}
-        arrived_at
+        arrived_at,
+        raw_record
     from named
 
 )

@@ -56,6 +56,8 @@ models:
         description: 'Which service published it: receive_port, orchestration, solicit_response.'
       - name: arrived_at
         description: When it reached the resequencer (UTC).
+      - name: raw_record
+        description: The record as it landed; by it a record is found that has to be set aside.
 
 unit_tests:
   - name: int_resequencer__publications__parts
@@ -80,7 +82,7 @@ unit_tests:
           select
               intake as intake_cursor, intake, intake as place, '/lake/in/orders.json' as file_path, message_id, cast(null as string) as sequence_id,
               cast(null as string) as sequence_number, cast(null as bigint) as sequence_total, false as is_last, cast(null as string) as entity,
-              timestamp_seconds(at) as arrived_at, 't' as message_type, cast(null as map<string, string>) as properties, 'text' as body,
+              timestamp_seconds(at) as arrived_at, 't' as message_type, cast(null as map<string, string>) as properties, 'text' as body, '{}' as raw_record,
               from_json(parts, 'array<struct<name:string,content:string,content_type:string,is_body:boolean>>') as parts, undecodable
           from values
               (0L, 'no_parts', null, 1, null),
@@ -119,7 +121,7 @@ unit_tests:
           select
               0L as intake_cursor, 0L as intake, 0L as place, '/lake/in/orders.json' as file_path, message_id, cast(null as string) as sequence_id,
               cast(null as string) as sequence_number, cast(null as bigint) as sequence_total, false as is_last, entity,
-              timestamp_seconds(1) as arrived_at, 't' as message_type, properties, 'a:b' as body,
+              timestamp_seconds(1) as arrived_at, 't' as message_type, properties, 'a:b' as body, '{}' as raw_record,
               cast(null as array<struct<name:string,content:string,content_type:string,is_body:boolean>>) as parts, cast(null as string) as undecodable
           from values
               ('edi', 'edi', map('part', '2', 'who', 'me')),

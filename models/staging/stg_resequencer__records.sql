@@ -323,7 +323,7 @@ final as (
 select * from final
 {% if aside -%}
 -- Records over which Spark raises what no SQL can catch. It takes this condition down to where they are read, and computes nothing of them.
-where xxhash64(intake, raw_record) not in ({{ aside.values() | sum(start=[]) | join(', ') }})
+where {{ record_hash() }} not in ({{ aside.values() | sum(start=[]) | join(', ') }})
 {% for detail, hashes in aside.items() -%}
 union all
 select
@@ -348,6 +348,6 @@ select
     {% endif -%}
     null as body
 from {{ raw_records(arrivals) }}
-where xxhash64(intake, raw_record) in ({{ hashes | join(', ') }})
+where {{ record_hash() }} in ({{ hashes | join(', ') }})
 {% endfor -%}
 {% endif -%}

@@ -109,6 +109,28 @@ def test_a_length_that_no_memory_holds(project: Project, settings: dict[str, Any
 
 
 @pytest.mark.long
+@pytest.mark.parametrize("where", ["subscription", "pipeline"])
+def test_a_text_that_is_too_long_for_routing(project: Project, where: str) -> None:
+    def set_pattern(pattern: str) -> None:
+        asked = {"message_type": {"pattern": pattern} if where == "subscription" else "ab"}
+        project.variables["subscriptions"] = [{"name": "some", "match": asked, "ordered": {}}]
+        if where == "pipeline":
+            project.variables["pipelines"] = [
+                {"name": "p", "message_type": f"if(body rlike '{pattern}', 'ab', '')"}
+            ]
+
+    set_pattern(DEEP_PATTERN)
+    for part in (1, 2):
+        bad = message(f"bad-{part}", "other", part, message_type=TOO_LONG, body=TOO_LONG)
+        project.land(f"{part}.json", [bad, message(f"s{part}", "s", part, message_type="ab")])
+        assert run(project, "--select", *OUTLETS) == 1
+        assert project.verdict_counts() == {"released": part, "failure/undecodable": part}
+    set_pattern("^[ab]*$")
+    assert run(project, "--select", *OUTLETS, "--full-refresh", route_by="newest") == 0
+    assert project.verdict_counts() == {"released": 4}
+
+
+@pytest.mark.long
 @pytest.mark.usefixtures("compiled_queries")
 def test_a_key_that_is_too_long_for_its_substitution(project: Project) -> None:
     substitution = "s/^(?:a|b)*([0-9]+)$/$1/"

@@ -181,16 +181,15 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
 
         For what no SQL can catch (docs/decisions/0030-set-aside.md). Work that ends well pays nothing.
         """
-        steps = [work]
-        for _ in range(_SEARCHES):
+        steps, searches = [work], _SEARCHES
+        while True:
             try:
                 return [step() for step in steps][-1]
             except ComputationError:
                 is_ours = self.connections.get_thread_connection().name.startswith(f"model.{_PACKAGE}.")
-                if self._model.is_seeking or not is_ours or not self._set_records_aside():
+                if self._model.is_seeking or not is_ours or not searches or not self._set_records_aside():
                     raise
-            steps = [*self._model.makings, work]
-        return [step() for step in steps][-1]
+            steps, searches = [*self._model.makings, work], searches - 1
 
     def _set_records_aside(self) -> bool:
         """Whether the macro set_records_aside has found any.
