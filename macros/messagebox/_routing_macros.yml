@@ -428,13 +428,29 @@ macros:
   - name: status_after
     docs: {show: false}
     description: "The status of a subscription (state) after a change of the settings or an action that is possible (event), as SQL. Settings change a status only where they themselves change."
-  - name: status_code_of
+  - name: new_reference
     docs: {show: false}
-    description: "The status code of a reference that a message gets to an instance, as SQL in life_after: 8 where the instance is suspended, 2 where its subscription is stopped and the message does not follow a convoy, else 1."
+    description: "The reference that a message gets to an instance, as SQL (row reference): with its status code, and in which queue it is."
     arguments:
       - name: event
         type: string
         description: "SQL of the event (row event) that the message is."
+      - name: target
+        type: string
+        description: "SQL of the instance: its key (instance), its state (held_in; null where the message makes it) and its founder."
+      - name: founds
+        type: string
+        description: "SQL of whether the message makes the instance."
+  - name: life_with_followers
+    docs: {show: false}
+    description: "The life of a convoy after messages that only follow the one before them, as SQL (row life)."
+    arguments:
+      - name: state
+        type: string
+        description: "SQL of its life before them (row life)."
+      - name: followers
+        type: string
+        description: "SQL of the messages, an array of rows event; it may be empty."
   - name: warn_of_repeated_ids
     docs: {show: false}
     description: "After a run that knows messages by their ids (resequencer__message_identity): warns of ids that several messages have, of which one is new."

@@ -22,8 +22,8 @@
     {%- set done = {'queue': "'done'", 'reason': 'null', 'settled_us': e ~ '.at.us'} -%}
     {%- set is_freed = "r.queue = 'QS' and r.is_resumable and (" ~ e ~ ".what in ('resume', 'start') and " ~ is_target ~ 'r.instance) or '
         ~ e ~ ".what = 'start' and r.subscription = " ~ e ~ ".subscription and r.reason = 'subscription_stopped' and not exists(" ~ s ~ '.instances, i -> i.instance = r.instance and ' ~ is_held ~ '))' -%}
-    {#- An instance that was made for one message ends with it, unless it waits for more. -#}
-    {%- set ends_done = 'i.reference_count = 1 and not exists(' ~ s ~ '.spells, p -> p.until_place is null and p.instance = i.instance) and exists(' ~ s ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.intake = i.founder.intake and r.place = i.founder.place and ("
+    {#- An instance that was made for one message ends with it, unless it waits for more; one that a host has named was made for none. -#}
+    {%- set ends_done = 'i.founder.given is null and i.reference_count = 1 and not exists(' ~ s ~ '.spells, p -> p.until_place is null and p.instance = i.instance) and exists(' ~ s ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.intake = i.founder.intake and r.place = i.founder.place and ("
         ~ e ~ ".what = 'delivered' and " ~ is_meant ~ ' or not r.is_acknowledged and ' ~ is_freed ~ '))' -%}
     {%- set leaves_zombie = e ~ ".what = 'complete' and exists(" ~ s ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.is_acknowledged)" -%}
     {%- set is_removed = '(' ~ is_target ~ 'i.instance) and (' ~ e ~ ".what in ('terminate', 'unenlist') or " ~ e ~ ".what = 'complete' and not (" ~ leaves_zombie ~ ')) or ' ~ ends_done ~ ')' -%}
@@ -119,18 +119,7 @@
                         'held_in', case when not told.founds then get({{ its }}k), 0).state end,
                         'founder', case when told.founds then {{ e }}.founder else get({{ its }}k), 0).founder end
                     )),
-                    k -> {{ box_struct('reference', {
-                        'intake': e ~ '.intake', 'place': e ~ '.place', 'message_id': e ~ '.message_id', 'arrived_us': e ~ '.arrived_us',
-                        'subscription': e ~ '.subscription', 'version': e ~ '.version', 'matched_group': e ~ '.matched_group', 'instance': 'k.instance',
-                        'founder': 'k.founder', 'status_code': status_code_of(e), 'at_us': e ~ '.at.us',
-                        'queue': 'case when ' ~ status_code_of(e) ~ " <> 1 then 'QS' when " ~ e ~ ".is_acknowledged then 'Q' else 'done' end",
-                        'reason': 'case ' ~ status_code_of(e) ~ " when 2 then 'subscription_stopped' when 8 then 'instance_suspended' end",
-                        'is_resumable': 'coalesce(k.held_in, 0) <> 32', 'enqueued_us': 'case when ' ~ status_code_of(e) ~ ' = 1 then ' ~ e ~ '.at.us end',
-                        'suspended_us': 'case when ' ~ status_code_of(e) ~ ' <> 1 then ' ~ e ~ '.at.us end',
-                        'settled_us': 'case when ' ~ status_code_of(e) ~ ' = 1 and not ' ~ e ~ '.is_acknowledged then ' ~ e ~ '.at.us end',
-                        'is_acknowledged': e ~ '.is_acknowledged', 'is_new': 'true', 'routed_with': e ~ '.routed_with',
-                        'entered_as': "case when k.instance = '' and " ~ status_code_of(e) ~ ' = 1 then ' ~ entered_as(e ~ '.at') ~ ' end',
-                    }) }}
+                    k -> {{ new_reference(e, 'k', 'told.founds') }}
                 ) else array() end
             ),
             'spells', concat(

@@ -1,19 +1,25 @@
 {% macro lived(events, carried) -%}
     {#-
         The lives of components through a batch: `events` (component, event) upon what is `carried` of them (int_resequencer__box_carried). One
-        row is a component that something happens to.
+        row is a component that something happens to. `followers`: the messages of a convoy at the end, but for the first of these.
     -#}
     select
         component,
         aggregate(
-            events,
+            slice(events, 1, size(events) - size(followers)),
             cast(named_struct('instances', instances, 'refs', refs, 'spells', spells, 'steps', array(), 'answers', array()) as {{ box_type('life') }}),
-            (state, event) -> {{ life_after('state', 'event') }}
+            (state, event) -> {{ life_after('state', 'event') }},
+            state -> {{ life_with_followers('state', 'followers') }}
         ) as life
     from (
         select
             happened.component,
             happened.events,
+            slice(
+                happened.events,
+                2 + array_max(transform(happened.events, (one, before_it) -> case when one.what = 'message' and one.mode = 'line' then 0 else before_it + 1 end)),
+                size(happened.events)
+            ) as followers,
             coalesce(before.instances, array()) as instances,
             coalesce(before.refs, array()) as refs,
             coalesce(before.spells, array()) as spells

@@ -59,6 +59,9 @@ macros:
       - name: routed_to
         type: string
         description: "Up to which batch of the MessageBox: number as text."
+      - name: last
+        type: string
+        description: "The last ingest whose records are forgotten: number as text."
       - name: referenced
         type: string
         description: "Ingests whose messages are still needed (referenced_ingests): numbers, separated by commas."

@@ -31,7 +31,7 @@
                 {%- set last = run_query('select cast(max(ingest_batch) as string) from ' ~ arrivals ~ " where kind = 'file' and ingest_batch <= " ~ (old[1] | int) // 2 ** 24).rows[0][0] or 0 -%}
                 {%- set referenced = (referenced_ingests(until_us) + [-1]) | join(', ') -%}
                 {%- do run_query('delete from ' ~ arrivals ~ " where kind in ('record', 'unreadable', 'missed') and ingest_batch <= " ~ last ~ ' and shiftright(intake, 24) not in (' ~ referenced ~ ')') -%}
-                {%- if old[3] is not none -%}{%- do forget_routed(old[3], referenced) -%}{%- endif -%}
+                {%- if old[3] is not none -%}{%- do forget_routed(old[3], last, referenced) -%}{%- endif -%}
             {%- endif -%}
             {%- set inputs = model_relation('resequencer__inputs') -%}
             {%- if inputs is not none and old[2] is not none -%}

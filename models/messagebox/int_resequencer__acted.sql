@@ -51,7 +51,7 @@ final as (
         coalesce(named.instance, concat('h', told.record.instance_uid)) as instance,
         coalesce(named.founder, {{ box_struct('founder', {'given': 'told.record.instance_uid'}) }}) as founder,
         case
-            when told.record.`values` is not null and not exists(definitions.correlate, name -> told.record.`values`[name] is null)
+            when told.record.`values` is not null and not coalesce(exists(definitions.correlate, name -> told.record.`values`[name] is null), false)
                 then {{ correlation_of('coalesce(definitions.correlate, map_keys(told.record.`values`))', 'told.record.`values`') }}
         end as correlation,
         case

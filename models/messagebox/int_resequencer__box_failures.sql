@@ -71,15 +71,20 @@ named as (
 
 asked as (
 
-    -- Actions of reports: only one that is open can be ended.
+    -- Actions of reports: one that is open can be ended, and is gone then, as any instance.
     select
         named.intake,
         named.place,
         struct(told.intake, told.place) as input,
         told.record.action_id,
         told.at,
-        told.what = 'terminate' and standing.rerouted_us is null
-        and row_number() over (partition by named.intake, named.place, told.what order by told.at asc) = 1 as is_possible
+        case
+            when
+                standing.rerouted_us is not null
+                or told.at > min(case when told.what = 'terminate' then told.at end) over (partition by named.intake, named.place)
+                then 'unknown_instance'
+            when told.what <> 'terminate' then 'not_applicable'
+        end as problem
     from {{ ref('int_resequencer__asked') }} as told
     inner join named on told.record.instance_uid = named.instance_uid
     inner join standing on named.intake = standing.intake and named.place = standing.place and standing.moment < told.at
@@ -95,7 +100,7 @@ asked as (
         cast(null as struct<intake: bigint, place: bigint>) as input,
         cast(null as string) as action_id,
         cast(null as {{ box_type('place') }}) as at,
-        false as is_possible
+        cast(null as string) as problem
     from wave
     where false
 
@@ -107,9 +112,9 @@ answered as (
     select
         intake,
         place,
-        min(case when is_possible then at.us end) as terminated_us,
-        min(case when is_possible then action_id end) as terminated_by,
-        collect_list(struct(input.intake, input.place, case when not is_possible then 'not_applicable' end as problem)) as answers
+        min(case when problem is null then at.us end) as terminated_us,
+        min(case when problem is null then action_id end) as terminated_by,
+        collect_list(struct(input.intake, input.place, problem)) as answers
     from asked
     group by intake, place
 

@@ -4,10 +4,9 @@
 -- computed once
 with matched as (
 
-    -- Of each message whether a subscription gets it for sure, or may; and what may keep it from one.
+    -- Of each message whether a subscription may get it, and what may keep it from one.
     select
         *,
-        exists(matches, m -> not m.is_unrouted and m.mode <> 'listen' and not m.is_missing) as is_sure,
         exists(matches, m -> m.is_unrouted) as has_rest,
         exists(matches, m -> m.mode = 'listen' and not m.is_missing) as may_listen,
         exists(matches, m -> not m.is_unrouted and m.is_missing) as is_missing

@@ -120,7 +120,7 @@ matching as (
 
 ),
 
-final as (
+correlated as (
 
     -- With the values that it correlates by; after that nobody needs the message's properties. A convoy is no instance that waits: its values
     -- are none that a message of another kind of subscription, or a host, can name.
@@ -136,6 +136,25 @@ final as (
             end as correlation
         )) as matches
     from matching
+
+),
+
+judged as (
+
+    select
+        *,
+        exists(matches, m -> not m.is_unrouted and m.mode <> 'listen' and not m.is_missing) as is_sure
+    from correlated
+
+),
+
+final as (
+
+    -- What a subscription gets for sure is nothing for those that take the unrouted.
+    select
+        * except (matches),
+        case when is_sure then filter(matches, m -> not m.is_unrouted) else matches end as matches
+    from judged
 
 )
 

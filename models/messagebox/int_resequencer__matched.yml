@@ -13,6 +13,8 @@ models:
         description: Of a backfill the one subscription that it is for.
       - name: is_now
         description: Whether this batch routes it; else it waits, and matches none.
+      - name: is_sure
+        description: Whether a subscription gets it, whatever instances wait; then none with `match` unrouted is among its matches.
       - name: matches
         description: >
           The subscriptions, each with the lowest of its groups that hold (matched_group). mode is how the message goes: ordered, to the ledger; listen, to the instances that wait for its values; line, to the

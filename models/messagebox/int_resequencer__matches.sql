@@ -6,7 +6,10 @@
 -#}
 with matched as (
 
-    select * from {{ ref('int_resequencer__matched') }}
+    select
+        *,
+        size(filter(matches, m -> not m.is_missing)) as match_count
+    from {{ ref('int_resequencer__matched') }}
 
 ),
 
@@ -18,7 +21,7 @@ exploded as (
         matched.message_id,
         matched.arrived_us,
         matched.at,
-        size(matched.matches) as match_count,
+        matched.match_count,
         match.*
     from matched
         lateral view inline(matched.matches) match as subscription, version, matched_group, is_stopped, is_unrouted, is_once, is_acknowledged, mode, is_missing, correlation

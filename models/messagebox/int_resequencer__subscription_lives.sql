@@ -109,7 +109,7 @@ final as (
                         'status': status_after(), 'wanted': "case when event.what = 'settings' then event.wanted else state.wanted end",
                         'version': 'coalesce(event.version, state.version)', 'from_place': 'event.at', 'changed_by': 'event.changed_by',
                         'starts': status_after() ~ " = 'started' and state.status <> 'started'",
-                        'ends': status_after() ~ " in ('unenlisted', 'removed') and state.status not in ('unenlisted', 'removed') and coalesce(case when event.is_removed then state.terminates else event.terminates end, state.terminates)",
+                        'ends': status_after() ~ " in ('unenlisted', 'removed') and state.status not in (" ~ status_after() ~ ", 'removed') and coalesce(case when event.is_removed then state.terminates else event.terminates end, state.terminates)",
                     }) }})),
                     'answers', case when event.what = 'settings' then state.answers else concat(state.answers, array({{ box_struct('answer', {
                         'intake': 'event.intake', 'place': 'event.place',

@@ -117,7 +117,7 @@ final as (
         {{ box_with('place', 'at', {'turn': 'row_number() over (order by published_at asc)'}) }} as at,
         action as asked,
         record.action_id as asked_by,
-        record.subscription as only_subscription,
+        case when action = 'backfill' then record.subscription end as only_subscription,
         has_failed,
         true as is_now
     from again

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import random
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import combinations
 from typing import Literal
 
 from tests.oracle.messagebox import (
@@ -19,13 +21,18 @@ from tests.oracle.messagebox import (
     Status,
     Subscription,
     events_of,
+    rebuilt,
 )
-from tests.oracle.messagebox_examples import ALL, sub
+from tests.oracle.messagebox_examples import ALL, act, sub
 
 CLOCKS = (10.0, 20.0, 30.0, 40.0)
 Outcome = Literal["delivered", "failed"]
 INSTANCES = ("x1", "x2")
 VALUES = ("A", "B")
+RARE = 0.01
+"""The share of cases in which each rule, and each pair of rules, has to happen."""
+COMMON = ("r", "b")
+"""The subscriptions of `in_common`."""
 
 
 def random_case(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
@@ -46,6 +53,75 @@ def random_case(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
         action_id = f"action-{number - (source.random() < 0.05)}"  # sometimes another's
         _land(source, runs, replace(report or _report(source, ids, at), action_id=action_id))
     return tuple(runs)
+
+
+def in_common(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
+    """What hundreds of cases in one lake have in common, as none can have it for itself.
+
+    `match: unrouted` gets the messages of all cases, so it is one subscription, which is enlisted for a while. Each `reroute`
+    and `backfill` is a commit of its own, so there is one of each, for all messages up to then.
+    """
+    source = random.Random(seed)
+    backfilled = sub("b", {"t": "z"}, correlate=source.choice(((), ("o",))))
+    settings = tuple(
+        replace(one, status="unenlisted") for one in (_rest(source, "r"), _with_life(source, backfilled))
+    )
+    runs = [Run(clock, settings) for clock in clocks]
+    for report in (
+        act("enlist", source.randint(5, 9), subscription="r"),
+        act("start", source.randint(10, 14), subscription="r"),
+        act("unenlist", source.randint(15, 19), subscription="r"),
+        act(source.choice(("enlist", "start")), source.randint(25, 29), subscription="b"),
+        act("backfill", source.randint(30, 34), subscription="b", from_at=0.0, to_at=15.0),
+        act("reroute", source.randint(35, 39), from_at=0.0, to_at=35.0),
+    ):
+        first = next(number for number, run in enumerate(runs) if run.clock >= report.at)
+        runs[first] = replace(runs[first], reports=(*runs[first].reports, report))
+    return tuple(runs)
+
+
+def one_of_many(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
+    """A random case without what `in_common` has for it, and without ordered subscriptions, whose queue is the ledger's."""
+    return tuple(
+        replace(
+            run,
+            subscriptions=tuple(
+                one for one in run.subscriptions if one.name not in COMMON and not one.is_ordered
+            ),
+            reports=tuple(
+                one
+                for one in run.reports
+                if one.action not in ("reroute", "backfill")
+                and (one.outcome is not None or one.subscription not in COMMON)
+            ),
+        )
+        for run in random_case(seed, clocks)
+    )
+
+
+def together(*cases: Sequence[Run]) -> tuple[Run, ...]:
+    """Cases with the same clocks as one."""
+    return tuple(
+        Run(
+            parts[0].clock,
+            tuple(one for run in parts for one in run.subscriptions),
+            tuple(one for run in parts for one in run.messages),
+            tuple(one for run in parts for one in run.reports),
+        )
+        for parts in zip(*cases, strict=True)
+    )
+
+
+def too_rare(cases: Sequence[Sequence[Run]]) -> dict[str, int]:
+    """Of the rules R6 to R15 and their pairs those that happen in too few cases, and in how many."""
+    rules = [f"R{number}" for number in range(6, 16)]
+    counts = Counter(dict.fromkeys([*rules, *map(" and ".join, combinations(rules, 2))], 0))
+    for runs in cases:
+        # "R6 no_match" is a case of R6.
+        happened = {rule.split()[0] for rule in rebuilt(runs).rules}
+        met = [rule for rule in rules if rule in happened]
+        counts.update([*met, *map(" and ".join, combinations(met, 2))])
+    return {what: count for what, count in counts.items() if count < RARE * len(cases)}
 
 
 def _land(source: random.Random, runs: list[Run], what: Message | Report) -> None:

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from itertools import combinations
 
 import pytest
 from tests.oracle import messagebox
 from tests.oracle.messagebox import NOT_RESUMABLE, SUSPENDED, MessageBox, Run, rebuilt, run_by_run
-from tests.oracle.messagebox_cases import in_time, random_case
+from tests.oracle.messagebox_cases import RARE, in_time, random_case, too_rare
 from tests.oracle.messagebox_examples import EXAMPLES, After, Example
 
 
@@ -46,10 +45,6 @@ def test_worked_examples(example: Example) -> None:
     last = max(example.after)
     assert last == len(example.runs)
     check(seen(rebuilt(example.runs)), example.after[last])
-
-
-# A case of the random ones counts for each of these that happens in it, and for each pair of them.
-RARE = 0.01
 
 
 @pytest.fixture(scope="module")
@@ -101,17 +96,10 @@ def check_state(box: MessageBox, seed: int) -> None:
 
 
 def test_every_rule_and_pair_of_rules_happens_often_enough(cases: list[tuple[Run, ...]]) -> None:
-    alone: Counter[str] = Counter()
-    pairs: Counter[tuple[str, str]] = Counter()
-    for runs in cases:
-        happened = rebuilt(runs).rules
-        alone.update(happened)
-        # "R6 no_match" is a case of R6.
-        numbered = sorted({rule.split()[0] for rule in happened if rule.startswith("R")})
-        pairs.update(combinations(numbered, 2))
-    assert not {rule: n for rule, n in alone.items() if n < RARE * len(cases)}
-    assert not {pair: n for pair, n in pairs.items() if n < RARE * len(cases)}
-    assert {rule.split()[0] for rule in alone if rule.startswith("R")} >= {f"R{n}" for n in range(6, 16)}
+    assert not too_rare(cases)
+    # Each way in which a rule can go, too.
+    ways = Counter(way for runs in cases for way in rebuilt(runs).rules)
+    assert not {way: count for way, count in ways.items() if count < RARE * len(cases)}
 
 
 def test_a_simpler_order_of_events_would_not_do(

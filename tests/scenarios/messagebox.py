@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import json
 import uuid
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from tests.oracle.messagebox import Message, MessageBox, Report, Run, Subscription
+from tests.oracle.messagebox import Message, MessageBox, Report, Run, Subscription, rebuilt, run_by_run
+from tests.oracle.messagebox_cases import CLOCKS, COMMON, in_common, one_of_many, together
 from tests.oracle.subscribing import Predicate
 from tests.scenarios.project import Project
 
@@ -86,20 +88,15 @@ def written(group: Iterable[Predicate]) -> dict[str, Any]:
     return match
 
 
-def united(cases: Sequence[Sequence[Run]]) -> tuple[Run, ...]:
-    """Cases with the same clocks side by side, told apart by a property `case` or its number."""
-    runs = []
-    for parts in zip(*cases, strict=True):
-        named = [within(number, run) for number, run in enumerate(parts)]
-        runs.append(
-            Run(
-                parts[0].clock,
-                tuple(one for run in named for one in run.subscriptions),
-                tuple(one for run in named for one in run.messages),
-                tuple(one for run in named for one in run.reports),
-            )
-        )
-    return tuple(runs)
+def united(cases: Sequence[Sequence[Run]], common: Collection[str] = ()) -> tuple[Run, ...]:
+    """Cases with the same clocks side by side, told apart by a property `case` or its number; `common` names are the same in all."""
+    return together(*([within(number, run, common) for run in runs] for number, runs in enumerate(cases)))
+
+
+def crowd(seed: int, count: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
+    """So many random cases for one lake, from this seed on."""
+    cases = [one_of_many(number, clocks) for number in range(seed, seed + count)]
+    return together(in_common(seed, clocks), united(cases, COMMON))
 
 
 def is_of_case(number: int) -> tuple[Predicate, ...]:
@@ -112,14 +109,14 @@ def is_of_case(number: int) -> tuple[Predicate, ...]:
     )[number % 3]
 
 
-def within(number: int, run: Run) -> Run:
-    case = f"c{number}"
+def within(number: int, run: Run, common: Collection[str]) -> Run:
+    case, kept = f"c{number}", {"routing-failure", *common}
 
     def named(name: str | None) -> str | None:
         return (
             None
             if name is None
-            else "/".join(part if part == "routing-failure" else f"{case}.{part}" for part in name.split("/"))
+            else "/".join(part if part in kept else f"{case}.{part}" for part in name.split("/"))
         )
 
     return Run(
@@ -162,6 +159,8 @@ class Box:
     project: Project
     correlate: dict[str, tuple[str, ...]] = field(default_factory=dict)
     number: int = 0
+    in_a_file: bool = False
+    """Whether the subscriptions are rows of a file, as thousands should be."""
 
     def __post_init__(self) -> None:
         for name in ("deliveries", "actions"):
@@ -176,9 +175,32 @@ class Box:
         self.again(run, *arguments)
 
     def again(self, run: Run, *arguments: str) -> None:
-        self.project.variables["subscriptions"] = [definition(one) for one in run.subscriptions]
+        self.subscribe(run)
         selected = STORED if self.number > 1 else SEEN
         self.project.run("--select", *selected, *arguments, as_of=moment(run.clock))
+
+    def subscribe(self, run: Run) -> None:
+        """Make the run's subscriptions the project's."""
+        definitions = [definition(one) for one in run.subscriptions]
+        if not self.in_a_file:
+            self.project.variables["subscriptions"] = definitions
+            return
+        path = self.project.landing.with_name(f"{self.project.landing.name}_subscriptions.json")
+        for one in definitions:
+            if not isinstance(one["match"], str):
+                one["match"] = json.dumps(one["match"])
+        path.write_text("".join(f"{json.dumps(one)}\n" for one in definitions))
+        self.project.variables["subscriptions"] = {"format": "json", "path": str(path)}
+
+    def check_runs(self, runs: Sequence[Run]) -> None:
+        """After each run, and after a rebuild, the tables are what the simulator says."""
+        for run, wanted in zip(runs, run_by_run(runs), strict=True):
+            self.run(run)
+            found = differences(self.seen(), expected(wanted))
+            assert not found, f"at {run.clock}: {found}"
+        self.again(runs[-1], "--full-refresh")
+        found = differences(self.seen(), expected(rebuilt(runs)))
+        assert not found, f"rebuilt: {found}"
 
     def land(self, run: Run) -> None:
         self.number += 1
@@ -307,7 +329,7 @@ class Box:
 def expected(box: MessageBox) -> dict[str, Any]:
     """What stands in the tables by the simulator."""
     open_failures = [one for one in box.failures.values() if one.status == "open"]
-    undone = [one.instance for one in box.references if one.where != "done"]
+    undone = Counter(one.instance for one in box.references if one.where != "done")
     return {
         "queue": sorted(
             (one.message_id, one.subscription, instance_uid(one.instance), one.enqueued_at)
@@ -335,7 +357,7 @@ def expected(box: MessageBox) -> dict[str, Any]:
             for one in box.failures.values()
         ),
         "instances": sorted(
-            (instance_uid(name), one.state, undone.count(name)) for name, one in box.instances.items()
+            (instance_uid(name), one.state, undone[name]) for name, one in box.instances.items()
         ),
         "reports": sorted(instance_uid(f"{one.message_id}/routing-failure") for one in open_failures),
         "rejected": sorted(told_of(reason) for reason, _ in box.rejected),

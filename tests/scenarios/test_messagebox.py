@@ -9,8 +9,7 @@ from unittest.mock import patch
 
 import pytest
 from tests.oracle.messagebox import Report, Run, rebuilt, run_by_run
-from tests.oracle.messagebox_cases import random_case
-from tests.oracle.messagebox_examples import EXAMPLES, m, sub
+from tests.oracle.messagebox_examples import EXAMPLES, act, m, sub
 from tests.scenarios.messagebox import (
     SEEN,
     STORED,
@@ -25,15 +24,6 @@ from tests.scenarios.messagebox import (
     united,
 )
 from tests.scenarios.project import Project, failure_text
-
-
-def check_runs(box: Box, runs: tuple[Run, ...]) -> None:
-    """After each run, and after a rebuild, the tables are what the simulator says."""
-    for run, wanted in zip(runs, run_by_run(runs), strict=True):
-        box.run(run)
-        assert not differences(box.seen(), expected(wanted)), run.clock
-    box.again(runs[-1], "--full-refresh")
-    assert not differences(box.seen(), expected(rebuilt(runs)))
 
 
 def in_two_runs(runs: tuple[Run, ...]) -> tuple[Run, ...]:
@@ -74,7 +64,7 @@ def test_worked_examples(new_project: Callable[[], Project]) -> None:
     """All of them, side by side in one lake."""
     runs = united([at_common_clocks(in_two_runs(one.runs)) for one in EXAMPLES])
     box = Box(new_project())
-    check_runs(box, runs)
+    box.check_runs(runs)
     # Every change says by what, that of a routing failure's report, too.
     rerouted = next(place for place, one in enumerate(EXAMPLES) if one.number == "27")
     (action,) = (
@@ -96,6 +86,48 @@ def test_worked_examples(new_project: Callable[[], Project]) -> None:
     assert [row["detail"] for row in wrong if row["instance_uid"] == zombie] == [
         f"{zombie} is not suspended, or not resumable"
     ]
+
+
+def test_reports_that_name_less_or_more(project: Project) -> None:
+    """Outcomes by a message_id alone, an unsubscribe by values alone, a reroute that names a subscription."""
+    subscriptions = (
+        sub("a", {"t": "x"}, {"t": "both"}), sub("b", {"t": "both"}), sub("convoy", {"t": "x"}, correlate=("o",)),
+        sub("answers", {"t": "answer"}, kind="instance", correlate=("o",)), replace(sub("rest", {}), groups=None, status="unenlisted"),
+    )  # fmt: skip
+    messages = (
+        m("nobody's", 1), m("one", 3, t="x"), m("two", 3, t="both"), m("left", 3),
+        m("A", 6, t="answer", o="A"), m("B", 6, t="answer", o="B"),
+    )  # fmt: skip
+    reports = (
+        act("start", 2, subscription="rest"),
+        *(Report(4, "delivered", message_id=name) for name in ("one", "two", "left")),
+        act("subscribe", 3, subscription="answers", instance="x", values=("A",)),
+        act("subscribe", 4, subscription="answers", instance="x", values=("B",)),
+        act("unsubscribe", 5, instance="x", values=("A",)),
+        act("reroute", 7, message_id="nobody's", subscription="a"),
+    )
+    box, run = Box(project), Run(10, subscriptions, messages, reports)
+    box.run(run)
+    seen = box.seen()
+    assert not differences(seen, expected(rebuilt([run])))
+    assert [one[:2] for one in seen["queue"]] == [
+        ("A", "rest"), ("B", "answers"), ("nobody's", "rest"), ("two", "a"), ("two", "b"),
+    ]  # fmt: skip
+
+
+@pytest.mark.long
+def test_a_long_convoy(project: Project) -> None:
+    """Followers are added at once; one by one these would take an hour."""
+    box, count = Box(project), 100_000
+    box.run(
+        Run(
+            10,
+            (sub("c", {}, correlate=("o",)),),
+            tuple(m(f"m{n}", 1 + n / count, o="A") for n in range(count)),
+        )
+    )
+    instances = project.query("select instance_uid, reference_count from {s}.resequencer__instances")
+    assert instances == [(instance_uid("m0/c"), count)]
 
 
 def test_a_run_that_would_route_too_much_writes_nothing(new_project: Callable[[], Project]) -> None:
@@ -251,6 +283,9 @@ def test_queues_by_priority(new_project: Callable[[], Project]) -> None:
         for column in ("queue_position", "queue_id")
     )  # fmt: skip
     assert by_position == by_id == [("p", 1), ("p", 2), ("p", 3), ("q", 1)]
+    # 12, which side by side with others cannot be: nothing is enlisted.
+    box.run(Run(20, (), (m("o", 9),)))
+    assert box.seen()["failures"] == [("o", "no_subscription", "open", 1, None)]
 
 
 @pytest.mark.long
@@ -337,18 +372,3 @@ def test_what_is_open_outlasts_tidying(new_project: Callable[[], Project]) -> No
     assert found["open"] == [4]
     box.again(runs[-1], "--full-refresh")
     assert not differences(box.seen(), expected(rebuilt(runs)))
-
-
-def without_ordered(runs: tuple[Run, ...]) -> tuple[Run, ...]:
-    return tuple(
-        replace(run, subscriptions=tuple(one for one in run.subscriptions if not one.is_ordered))
-        for run in runs
-    )
-
-
-# Each message that is routed again begins a batch, so these take minutes.
-@pytest.mark.long
-@pytest.mark.parametrize("first", [0, 10, 20])
-def test_random_cases(new_project: Callable[[], Project], first: int) -> None:
-    cases = [without_ordered(random_case(seed)) for seed in range(first, first + 10)]
-    check_runs(Box(new_project()), united(cases))

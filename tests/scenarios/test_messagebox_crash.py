@@ -5,13 +5,15 @@ from __future__ import annotations
 import os
 import random
 import signal
+from collections.abc import Sequence
 from pathlib import Path
 from threading import Timer
 from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.scenarios.messagebox import Box, definition, moment
+from tests.oracle.messagebox import Run, rebuilt
+from tests.scenarios.messagebox import SEEN, Box, crowd, differences, expected, moment
 from tests.scenarios.process import ProcessProject, left_running, wait_for
 from tests.scenarios.project import Project
 from tests.scenarios.tables import stored_differences
@@ -70,14 +72,32 @@ def test_m5_killed_runs_leave_what_undisturbed_ones_do(
     """M5: with an ordered subscription, acknowledged ones, a convoy, settings that change, and messages that are routed again."""
     box = Box(project)
     land_what_is_no_message(box)
-    victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
-    for number, run in enumerate(HISTORY):
+    check_kills(box, HISTORY, tmp_path, kills)
+
+
+@pytest.mark.long
+@pytest.mark.timeout(2 * 3600)
+def test_m5_random_cases_under_kills(project: Project, tmp_path: Path) -> None:
+    """Before the MessageBox's commit, while it is written, and between the batches of a run."""
+    box, runs = Box(project, in_a_file=True), crowd(5000, 500, (20.0, 40.0))
+    check_kills(box, runs, tmp_path, [(0, "D", 1, 0.0), (1, "D written", 1, 2.0), (1, "D written", 2, 0.0)])
+    project.run("--select", *SEEN, as_of=moment(runs[-1].clock))
+    assert not differences(box.seen(), expected(rebuilt(runs)))
+
+
+def check_kills(
+    box: Box, runs: Sequence[Run], folder: Path, kills: list[tuple[int, str, int, float]]
+) -> None:
+    """After each run a lake whose runs were killed has what the box has."""
+    project = box.project
+    victim = ProcessProject.in_lake(folder / "victim", project.landing)
+    for number, run in enumerate(runs):
         box.land(run)
-        project.variables["subscriptions"] = [definition(one) for one in run.subscriptions]
+        box.subscribe(run)
         settings = {**project.variables, "as_of": moment(run.clock)}
         for _, beginning, times, delay in (one for one in kills if one[0] == number):
             kill(victim, beginning, times, delay, **settings)
         victim.run(*SELECTED, **settings)
         project.run(*SELECTED, as_of=moment(run.clock))
-        differences = stored_differences(SparkSession.active().sql, project.schema, victim.warehouse())
-        assert not differences, f"after run {number}: {differences[:3]}"
+        found = stored_differences(SparkSession.active().sql, project.schema, victim.warehouse())
+        assert not found, f"after run {number}: {found[:3]}"

@@ -15,7 +15,7 @@ import pytest
 from pyspark.sql import SparkSession
 from tests.oracle.messagebox import Report, Run
 from tests.oracle.messagebox_examples import act, m, sub
-from tests.scenarios.messagebox import STORED, Box, definition, moment
+from tests.scenarios.messagebox import STORED, Box, moment
 from tests.scenarios.project import Project, failure_text
 
 BEGINNING = (
@@ -69,7 +69,7 @@ TESTS = ("every_message_is_routed", "one_reference_per_subscription", "every_ins
 
 
 def run(box: Box, what: Run, *arguments: str) -> None:
-    box.project.variables["subscriptions"] = [definition(one) for one in what.subscriptions]
+    box.subscribe(what)
     selected = ("--select", *STORED, "resequencer__ledger")
     box.project.run(
         *(arguments if "--select" in arguments else (*arguments, *selected)), as_of=moment(what.clock)
@@ -127,7 +127,8 @@ def history(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> History:
     ]
     commits = [
         query(
-            "select disposition, queue, intake, place, subscription, given_instance, batch_group, batch.number, batch.arrivals_to"
+            "select disposition, queue, coalesce(intake, reference.intake) as intake, coalesce(place, reference.place) as place, subscription,"
+            " coalesce(given_instance, reference.founder.given) as given_instance, batch_group, batch.number, batch.arrivals_to"
             f" from {{s}}.resequencer__messagebox version as of {version}"
         )
         for version in sorted(versions)
@@ -192,7 +193,7 @@ def test_m2_a_subscription_gets_a_message_once(history: History) -> None:
                     row["given_instance"] if row["subscription"] == "answers" else None,
                 )
                 for row in rows
-                if row["disposition"] == disposition and row["intake"] is not None
+                if row["disposition"] == disposition
             )
             assert not [one for one, count in given.items() if count > 1]
     # What was backfilled had one message already.

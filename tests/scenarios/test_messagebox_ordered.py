@@ -12,10 +12,10 @@ import pytest
 import yaml
 from tests.oracle.contract import Arrival, Ruleset
 from tests.oracle.contract import Run as LedgerRun
-from tests.oracle.messagebox import MessageBox, Report, Run, Status, Subscription, run_by_run
+from tests.oracle.messagebox import MessageBox, Report, Run, Status, run_by_run
 from tests.oracle.messagebox_examples import ALL, m, sub
 from tests.oracle.simulator import simulate
-from tests.scenarios.messagebox import STORED, Box, minutes, moment, uid, united
+from tests.scenarios.messagebox import STORED, Box, definition, minutes, moment, uid, united
 from tests.scenarios.project import ROOT, Project, failure_text
 
 O = sub("o", ALL, is_ordered=True)  # noqa: E741
@@ -47,21 +47,9 @@ def run(box: Box, what: Run, *arguments: str) -> None:
 
 
 def again(box: Box, what: Run, *arguments: str) -> None:
-    box.project.variables["subscriptions"] = [written(one) for one in what.subscriptions]
+    box.subscribe(what)
     selected = () if "--select" in arguments else ("--select", *SEEN)
     box.project.run(*selected, *arguments, as_of=moment(what.clock))
-
-
-def written(subscription: Subscription) -> dict[str, Any]:
-    """A subscription as it is written in settings; each of the ordered ones is one sequence."""
-    entry: dict[str, Any] = {"name": subscription.name, "status": subscription.status, "addressable": False}
-    groups = subscription.groups or ()
-    entry["match"] = "all" if () in groups else [{one.name: one.value for one in group} for group in groups]
-    if entry["match"] == "all":
-        del entry["addressable"]
-    if subscription.is_ordered:
-        entry["ordered"] = {"group_by": "", "key": "##n##"}
-    return entry
 
 
 def test_worked_examples(new_project: Callable[[], Project]) -> None:
@@ -355,14 +343,14 @@ def test_a_messagebox_that_is_built_again_alone(new_project: Callable[[], Projec
     box.project.run("--full-refresh", as_of=moment(8))
     assert released(box.project) == [("o", "m1", 2), ("o", "m2", 2)]
     # Where its messages are is settled.
-    plain = [written(replace(O, is_ordered=False)), written(U)]
+    plain = [definition(replace(O, is_ordered=False)), definition(U)]
     refused = box.project.invoke("run", as_of=moment(9), subscriptions=plain)
     assert "resequencer__subscriptions o.ordered is gone" in failure_text(refused)
     refused = box.project.invoke(
-        "run", as_of=moment(9), subscriptions=[written(O), written(replace(U, is_ordered=True))]
+        "run", as_of=moment(9), subscriptions=[definition(O), definition(replace(U, is_ordered=True))]
     )
     assert "resequencer__subscriptions u.ordered is new" in failure_text(refused)
-    refused = box.project.invoke("run", as_of=moment(9), subscriptions=[written(U)])
+    refused = box.project.invoke("run", as_of=moment(9), subscriptions=[definition(U)])
     assert "run with --full-refresh and resequencer__route_by: newest" in failure_text(refused)
     refused = box.project.invoke("run", as_of=moment(9), subscriptions=None)
     assert "went to subscriptions" in failure_text(refused)
@@ -431,7 +419,7 @@ def verdicts(project: Project) -> list[tuple[Any, ...]]:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("first", "count"), [(0, 3), *((at, 12) for at in (3, 15, 27, 39))])
+@pytest.mark.parametrize(("first", "count"), [(0, 3), (3, 200)])
 def test_random_cases(new_project: Callable[[], Project], first: int, count: int) -> None:
     """Side by side: after each run, and after a rebuild, the ledger says what its simulator makes of what the MessageBox's says."""
     runs = united([random_case(seed) for seed in range(first, first + count)])

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from tests.oracle.messagebox import Report, Run
-from tests.oracle.messagebox_examples import m
+from tests.oracle.messagebox_examples import act, m
 from tests.scenarios.messagebox import Box, moment
 from tests.scenarios.project import Project, failure_text
 
@@ -87,3 +87,18 @@ def test_what_is_done_is_forgotten(box: Box) -> None:
     for test in TESTS:
         result = box.project.invoke("test", "--select", test, as_of=moment(100))
         assert result.success, failure_text(result)
+
+
+@pytest.mark.long
+def test_references_stay_as_long_as_their_messages(project: Project) -> None:
+    """A run without messages: from then on records and references are merged at different times."""
+    box = Box(project)
+    project.variables |= {"retain": "25m", "tidy_every": 3, "keep_versions": "0s"}
+    project.variables["subscriptions"] = [{"name": "all", "match": "all"}]
+    for number in range(1, 7):
+        idle = Run(20, (), (), (act("resume", 19, instance="nobody"),))
+        box.land(idle if number == 2 else Run(10.0 * number, (), (m(f"m{number}", 10 * number - 2),)))
+        selected = () if number == 6 else ("--select", "+resequencer__ledger")
+        project.run(*selected, as_of=moment(10 * number))
+    result = project.invoke("test", "--select", "every_message_is_routed", as_of=moment(60))
+    assert result.success, failure_text(result)
