@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import re
 from collections import Counter
 from pathlib import Path
@@ -73,12 +74,14 @@ def test_the_page_has_every_row_once() -> None:
 
 @pytest.mark.parametrize("row", ROWS)
 def test_the_page_says_what_the_row_became(row: int) -> None:
-    """Of each entry with a column the page has that, or its model."""
+    """Of each entry with a column the page has that, or its model; and of each its test."""
     line = next(line for line in table_of_page() if line.startswith(f"| {row} |"))
     entries = [
         (entry["model"], entry["column"]) for entry in SPEC if entry["row"] == row and "column" in entry
     ]
     assert [names for names in entries if not any(f"`{name}`" in line for name in names)] == []
+    tests = {entry["test"].partition("::")[2] for entry in SPEC if entry["row"] == row}
+    assert set(re.findall(r"`(\w+)`", line.split("|")[-2])) == tests
 
 
 @pytest.mark.parametrize("model", sorted({entry["model"] for entry in SPEC}))
@@ -94,10 +97,22 @@ def test_the_model_gives_its_columns(model: str) -> None:
 
 
 @pytest.mark.parametrize("test", sorted({entry["test"] for entry in SPEC}))
-def test_the_test_is_there_and_mentions_the_columns(test: str) -> None:
-    text = (ROOT / test).read_text(encoding="utf-8")
-    wanted = {entry["column"] for entry in SPEC if entry["test"] == test and "column" in entry}
-    assert {column for column in wanted if not re.search(rf"\b{re.escape(column)}\b", text)} == set()
+def test_the_test_reads_the_model_and_names_the_columns(test: str) -> None:
+    file, name = test.split("::")
+    text = (ROOT / "tests/scenarios" / file).read_text(encoding="utf-8")
+    functions = {
+        one.name: ast.unparse(one) for one in ast.parse(text).body if isinstance(one, ast.FunctionDef)
+    }
+    assert name.startswith("test_") or text.count(f"{name}(") > 1, "no test calls it"
+    # With the functions that it calls for what is expected.
+    words = set(re.findall(r"\w+", functions[name]))
+    for helper in words & functions.keys():
+        if not helper.startswith("check_"):
+            words |= set(re.findall(r"\w+", functions[helper]))
+    wanted = {
+        entry[key] for entry in SPEC if entry["test"] == test for key in ("model", "column") if key in entry
+    }
+    assert wanted - words == set()
 
 
 @pytest.mark.parametrize(
