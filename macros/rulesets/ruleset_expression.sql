@@ -42,7 +42,7 @@
     {%- elif part == 'value' -%}
         {%- do return(key_value(ruleset)) -%}
     {%- elif part == 'wrong_key' -%}
-        {%- set wrong = key_types()[ruleset.key_type] -%}
+        {%- set wrong = key_types()[ruleset.key_type].wrong -%}
         {%- set wrong = sql_text(wrong ~ (', before the slash or behind it' if ruleset.key | length > 1 else '')) -%}
         {%- if ruleset.mode.second_below is none -%}
             {%- do return(wrong) -%}

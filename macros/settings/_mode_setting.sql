@@ -16,7 +16,7 @@
           second_below  of a composite key whose numbers have no gaps: the second part is below this
           is_composite  its keys have two parts
           counts_arrivals  it has no keys, and leaves as it comes
-          is_ranked     its keys have no bigint of their own (ranked_rows)
+          is_ranked     its keys have no bigint of their own (key_types)
     -#}
     {%- set auto = _auto_bake_time_setting(setting, entry) -%}
     {%- set bake_us = auto.initial_us if auto else duration_us(setting ~ '.bake_time', entry.bake_time) if entry.get('bake_time') is not none else none -%}
@@ -170,7 +170,7 @@
         'second_below': wrap_at if is_composite else none,
         'is_composite': is_composite,
         'counts_arrivals': key_type == 'arrival',
-        'is_ranked': key_type in ['double', 'decimal', 'numeral', 'string', 'time'] or (is_composite and not is_sequence),
+        'is_ranked': 'field' in key_types()[key_type] or (is_composite and not is_sequence),
         'session_size': _integer_setting(setting ~ '.session_size', entry.session_size, 0) if entry.get('session_size') is not none else none,
         'on_overflow': entry.get('on_overflow', 'release'),
     }) -%}

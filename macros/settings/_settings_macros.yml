@@ -22,7 +22,7 @@ macros:
     description: "Whether messages are routed to subscriptions: resequencer__subscriptions is set."
   - name: key_types
     docs: {show: false}
-    description: "The key types, as {key_type: what an error says of a key that is not one}."
+    description: "The key types, as {key_type: {wrong, field, value}}: what is said of a key that is none, and of those without a bigint how their value is kept and read."
   - name: known_settings
     docs: {show: false}
     description: "The names of all settings, as a list."

@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Numbers without gaps: which messages came in time, the highest number first. -#}
-with admitted as (
+with starting as (
 
     select * from {{ ref('int_resequencer__starting') }}
     where kernel = 'contiguous'
@@ -23,7 +23,7 @@ baking as (
         {%- else -%}
         coalesce(case when bakes_us = came_at.us then came_at end, {{ moment_of_timer('bakes_us') }}) as bakes_at
         {%- endif %}
-    from admitted
+    from starting
 
 ),
 

@@ -5,7 +5,7 @@
     where there is none, the condition on uuid() has Spark compute the query once, and not for each reader.
 -#}
 -- computed once
-with delivered as (
+with given_way as (
 
     select * from {{ ref('int_resequencer__given_way') }}
 
@@ -29,7 +29,7 @@ facts as (
         kernel = 'contiguous' and below.position = position and below.body_hash <> xxhash64(message.body)
         and (ready_below is null or ready_below > came_at) as is_conflicting,
         is_first and kernel = 'contiguous' and coalesce(position > threshold, true) and not comes_after_end as is_new_number
-    from delivered
+    from given_way
 
 ),
 

@@ -41,8 +41,7 @@ models:
       - name: refused_count
         data_type: bigint
         description: >
-          Messages that came to nothing for another reason: in bypass before_start, after_last, too_far_ahead, conflicting_duplicate, replaced, claimed or overflow;
-          in failure last_conflict, expired or dropped.
+          Messages that came to nothing for another reason: in bypass, but neither as late nor as a duplicate, or in failure.
       - name: pending_count
         data_type: bigint
         description: Messages held; at the newest epoch also those that may be a new beginning (restart) and stand in none yet.
