@@ -81,11 +81,12 @@ unpublished as (
 
 refused as (
 
-    select
+    -- One that was set aside over its key had been routed to its ordered subscriptions.
+    select distinct
         intake,
         place
     from ledger
-    where disposition = 'failure' and ruleset is null
+    where disposition = 'failure' and (ruleset is null or reason = 'undecodable')
 
 ),
 

@@ -211,6 +211,13 @@ macros:
   - name: _subscription_patterns
     docs: {show: false}
     description: "The regular expressions that subscriptions try on messages, each once: [[property, pattern]]."
+    arguments:
+      - name: subscriptions
+        type: optional[list[dict[string, any]]]
+        description: "Their definitions; by default those of the settings."
+  - name: _former_patterns
+    docs: {show: false}
+    description: "The patterns of all versions of subscriptions, where the run is a rebuild that routes by them: [[property, pattern]]."
   - name: _computing_hash
     docs: {show: false}
     description: "A hash of the settings that say what is computed over a record."

@@ -8,8 +8,8 @@
     {%- if computed is none or flags.WHICH not in ['run', 'build'] -%}{%- do return(0) -%}{%- endif -%}
     {%- set after = none if flags.FULL_REFRESH else (previous_batch(model_relation('resequencer__ledger')) or {}).get('arrivals_to') -%}
     {%- set stretches = ['intake_cursor > ' ~ cursor_literal(after)] if after is not none else [] -%}
-    {#- Of a table, rows at and below the cursor are looked at again. -#}
-    {%- do stretches.append('true') if after is none or settings().arrivals_relation is not none -%}
+    {#- Of a table, rows at and below the cursor are looked at again; so are messages that waited for the clock, or are routed again. -#}
+    {%- do stretches.append('true') if after is none or settings().arrivals_relation is not none or has_subscriptions() -%}
 
     {%- set found = [] -%}
     {#- What fails over no record at all (too little memory, a file that cannot be read) is no record's doing. -#}
@@ -26,6 +26,7 @@
             'is ' ~ settings().max_undecodable ~ ', and Spark raises an error over ' ~ found | length ~ ' records of this run, or more. These are set aside, and the next run goes on behind them.'
             ~ ' The first: ' ~ found[0].error ~ ' The record: ' ~ found[0].record,
             'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset or a subscription, is wrong. Correct it and run with --full-refresh, which reads all records anew'
+            ~ (' (and with resequencer__route_by: newest, or they meet the subscriptions of then)' if has_subscriptions() else '')
         ) -%}
     {%- endif -%}
     {%- do return(found | length) -%}

@@ -109,11 +109,14 @@ def test_a_length_that_no_memory_holds(project: Project, settings: dict[str, Any
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("where", ["subscription", "pipeline"])
-def test_a_text_that_is_too_long_for_routing(project: Project, where: str) -> None:
+@pytest.mark.parametrize("where", ["match", "pipeline", "key"])
+def test_a_text_that_is_too_long_for_a_subscription(project: Project, where: str) -> None:
     def set_pattern(pattern: str) -> None:
-        asked = {"message_type": {"pattern": pattern} if where == "subscription" else "ab"}
-        project.variables["subscriptions"] = [{"name": "some", "match": asked, "ordered": {}}]
+        asked = {"message_type": {"pattern": pattern} if where == "match" else {"exists": True}}
+        key = {"key": "##body####sequence_number##", "key_substitution": f"s/{pattern[:-1]}//"}
+        project.variables["subscriptions"] = [
+            {"name": "some", "match": asked, "ordered": key if where == "key" else {}}
+        ]
         if where == "pipeline":
             project.variables["pipelines"] = [
                 {"name": "p", "message_type": f"if(body rlike '{pattern}', 'ab', '')"}
@@ -125,8 +128,16 @@ def test_a_text_that_is_too_long_for_routing(project: Project, where: str) -> No
         project.land(f"{part}.json", [bad, message(f"s{part}", "s", part, message_type="ab")])
         assert run(project, "--select", *OUTLETS) == 1
         assert project.verdict_counts() == {"released": part, "failure/undecodable": part}
+    tested = project.invoke("test", "--select", "every_message_is_routed", as_of=AFTER)
+    assert tested.success, failure_text(tested)
     set_pattern("^[ab]*$")
-    assert run(project, "--select", *OUTLETS, "--full-refresh", route_by="newest") == 0
+    if where == "match":
+        # A rebuild routes by the pattern of then.
+        assert run(project, "--select", *OUTLETS, "--full-refresh") == 2
+    assert (
+        run(project, "--select", *OUTLETS, "--full-refresh", route_by="newest" if where == "match" else None)
+        == 0
+    )
     assert project.verdict_counts() == {"released": 4}
 
 
