@@ -387,7 +387,9 @@ def random_case(seed: int) -> tuple[Run, ...]:
     return tuple(runs)
 
 
-def expected(box: MessageBox, clock: float, subscriptions: Iterable[str]) -> list[tuple[Any, ...]]:
+def expected(
+    box: MessageBox, clock: float, subscriptions: Iterable[str], arrived_at: dict[str, float]
+) -> list[tuple[Any, ...]]:
     """What the ledger's simulator makes of what has entered each queue."""
     found: list[tuple[Any, ...]] = []
     for name in subscriptions:
@@ -397,7 +399,9 @@ def expected(box: MessageBox, clock: float, subscriptions: Iterable[str]) -> lis
         for place, one in enumerate(entered):
             number = int(str(box.messages[one.message_id][1]["n"]))
             arrivals.append(Arrival(one.message_id, number, int(one.enqueued_at or 0) * MINUTE_US))
-            moments.append((int(one.enqueued_at or 0) * MINUTE_US, one.enqueued_by or 0, place, place))
+            # What one start frees comes by arrived_at, also where it had landed late (decision 22).
+            arrived_us = int(arrived_at[one.message_id]) * MINUTE_US
+            moments.append((int(one.enqueued_at or 0) * MINUTE_US, one.enqueued_by or 0, arrived_us, place))
         verdicts = simulate(Ruleset(), [LedgerRun(int(clock) * MINUTE_US, tuple(arrivals))], moments).verdicts
         found += [
             (name, arrival.message_id, verdict.outcome, verdict.reason, (verdict.event_time_us or 0) / MINUTE_US, verdict.release_position)
@@ -424,12 +428,16 @@ def test_random_cases(new_project: Callable[[], Project], first: int, count: int
     """Side by side: after each run, and after a rebuild, the ledger says what its simulator makes of what the MessageBox's says."""
     runs = united([random_case(seed) for seed in range(first, first + count)])
     names = [one.name for one in runs[0].subscriptions if one.is_ordered]
+    arrived_at = {one.message_id: one.at for what in runs for one in what.messages}
     box = Box(new_project())
     selected: tuple[str, ...] = ("--select", "+resequencer__ledger")
     for what, wanted in zip(runs, run_by_run(runs), strict=True):
         run(box, what, *selected)
         selected = ("--select", *STORED, "resequencer__ledger")
-        found, right = Counter(verdicts(box.project)), Counter(expected(wanted, what.clock, names))
+        found, right = (
+            Counter(verdicts(box.project)),
+            Counter(expected(wanted, what.clock, names, arrived_at)),
+        )
         assert found == right, (found - right, right - found)
         last = right
     again(box, runs[-1], "--full-refresh", *selected)
