@@ -451,6 +451,9 @@ macros:
       - name: followers
         type: string
         description: "SQL of the messages, an array of rows event; it may be empty."
+  - name: log_routing
+    docs: {show: false}
+    description: "Says what this run has routed, and what became of outcomes and actions."
   - name: warn_of_repeated_ids
     docs: {show: false}
     description: "After a run that knows messages by their ids (resequencer__message_identity): warns of ids that several messages have, of which one is new."

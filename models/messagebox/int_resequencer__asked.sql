@@ -67,7 +67,8 @@ placed as (
         carried.reference.subscription,
         carried.component,
         cast(null as {{ box_type('place') }}) as at,
-        carried.reference.routed_with
+        carried.reference.routed_with,
+        carried.reference.subscription as counts_as
     from carried
     where carried.disposition = 'open'
     union all
@@ -78,7 +79,9 @@ placed as (
         matches.subscription,
         coalesce(matches.component, listeners.component) as component,
         matches.at,
-        cast(matches.match_count as bigint) as routed_with
+        cast(matches.match_count as bigint) as routed_with,
+        -- Where only one of them will get it, they count as one.
+        case when matches.match_count > 1 then matches.subscription end as counts_as
     from matches
     left join listeners on matches.mode = 'listen' and matches.subscription = listeners.subscription and matches.correlation = listeners.correlation
     where matches.mode <> 'ordered'
@@ -109,7 +112,7 @@ meant as (
     select
         outcomes.intake,
         outcomes.place,
-        collect_set(struct(called.intake, called.place, called.subscription)) as found,
+        collect_set(struct(called.intake, called.place, called.counts_as)) as found,
         collect_set(struct(called.intake, called.place, called.subscription, called.component)) as places,
         max(called.routed_with) as routed_with
     from outcomes

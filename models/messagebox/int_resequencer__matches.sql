@@ -6,9 +6,13 @@
 -#}
 with matched as (
 
+    -- Either instances that wait get a message, or those that take the unrouted.
     select
         *,
-        size(filter(matches, m -> not m.is_missing)) as match_count
+        greatest(
+            size(filter(matches, m -> not m.is_missing and not m.is_unrouted)),
+            size(filter(matches, m -> not m.is_missing and m.is_unrouted))
+        ) as match_count
     from {{ ref('int_resequencer__matched') }}
 
 ),

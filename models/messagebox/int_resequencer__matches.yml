@@ -6,7 +6,7 @@ models:
       Matches, and how the message goes. One row is a message and a subscription that it matches.
     columns:
       - name: match_count
-        description: How many subscriptions the message matches, and has all properties of correlate for.
+        description: How many subscriptions get the message at most.
       - name: correlation
         description: The message's values of correlate, as a JSON list; null where one is missing.
       - name: mode

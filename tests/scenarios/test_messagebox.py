@@ -96,7 +96,8 @@ def test_reports_that_name_less_or_more(project: Project) -> None:
     )  # fmt: skip
     messages = (
         m("nobody's", 1), m("one", 3, t="x"), m("two", 3, t="both"), m("left", 3),
-        m("A", 6, t="answer", o="A"), m("B", 6, t="answer", o="B"),
+        m("A", 6, t="answer", o="A"), m("B", 6, t="answer", o="B"), m("B again", 6, t="answer", o="B"),
+        m("A open", 6, t="answer", o="A"), m("B open", 6, t="answer", o="B"),
     )  # fmt: skip
     reports = (
         act("start", 2, subscription="rest"),
@@ -104,14 +105,20 @@ def test_reports_that_name_less_or_more(project: Project) -> None:
         act("subscribe", 3, subscription="answers", instance="x", values=("A",)),
         act("subscribe", 4, subscription="answers", instance="x", values=("B",)),
         act("unsubscribe", 5, instance="x", values=("A",)),
-        act("reroute", 7, message_id="nobody's", subscription="a"),
+        act("reroute", 8, message_id="nobody's", subscription="a"),
+        # An instance has got the one, and what takes the unrouted the other.
+        *(Report(7, "delivered", message_id=name) for name in ("A", "B")),
+        Report(9, "delivered", message_id="B again"),
     )
     box, run = Box(project), Run(10, subscriptions, messages, reports)
-    box.run(run)
+    with project.heard() as lines:
+        box.run(run)
+    said = "10 routed to subscriptions, 1 to nobody; 5 actions applied, 1 outcomes or actions rejected"
+    assert any(said in line for line in lines)
     seen = box.seen()
     assert not differences(seen, expected(rebuilt([run])))
     assert [one[:2] for one in seen["queue"]] == [
-        ("A", "rest"), ("B", "answers"), ("nobody's", "rest"), ("two", "a"), ("two", "b"),
+        ("A open", "rest"), ("B open", "answers"), ("nobody's", "rest"), ("two", "a"), ("two", "b"),
     ]  # fmt: skip
 
 

@@ -1,0 +1,16 @@
+{% macro log_routing() -%}
+    {#- Says what this run has routed, and what became of outcomes and actions. It reads the batches of the run only. -#}
+    {%- if execute and not messagebox_run().is_idle -%}
+        {%- set counts = {'reference': 0, 'unroutable': 0, 'applied': 0, 'rejected': 0} -%}
+        {%- for row in run_query(
+            'select disposition, cast(count(*) as string) from ' ~ this ~ ' where disposition in ' ~ sql_texts(counts | list)
+            ~ ' and batch_group > ' ~ (messagebox_run().last or 0) ~ ' group by disposition'
+        ).rows -%}
+            {%- do counts.update({row[0]: row[1] | int}) -%}
+        {%- endfor -%}
+        {%- do log(
+            'resequencer: MessageBox: ' ~ counts.reference ~ ' routed to subscriptions, ' ~ counts.unroutable ~ ' to nobody; ' ~ counts.applied ~ ' actions applied, '
+            ~ counts.rejected ~ ' outcomes or actions rejected' ~ (' (resequencer__rejected_inputs)' if counts.rejected else ''), info=true
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
