@@ -15,7 +15,7 @@ flags:
   send_anonymous_usage_stats: false
 
 on-run-start: "{{ validate_settings() }}"
-on-run-end: "{{ tell_of_batch() }}"
+on-run-end: "{{ log_batch() }}"
 
 models:
   resequencer:
@@ -29,7 +29,7 @@ models:
     # The way of a message, stage by stage: the lineage graph shows one with `--select tag:ordering` (docs/why.md). There the
     # colours say what a model is for; they are those of models/overview.md.
     staging: {+docs: &input {node_color: "#4a8fd6"}}
-    intermediate: {+docs: *input}
+    routing: {+docs: *input}
     counter: {+docs: *input}
     batch: {+tags: [batch], +docs: &decision {node_color: "#7d8796"}}
     ordering: {+tags: [ordering], +docs: *decision}

@@ -61,7 +61,7 @@ class Lake:
         )
 
     def elapsed(self) -> float:
-        """Seconds of the last command after dbt had read the project, which it reads anew only if settings have changed."""
+        """Seconds of the last command after dbt had read the project, which it reads again only if settings have changed."""
         return float(json.loads((self.target() / "run_results.json").read_text())["elapsed_time"])
 
     def run(self, arrivals: str, schema: str, *arguments: str, **settings: Any) -> float:

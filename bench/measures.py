@@ -305,8 +305,8 @@ def against_trivial(lake: Lake, rounds: int) -> list[Measure]:
     """d: an incremental run of 1,000 new messages beside a dbt run of as many models that do next to nothing.
 
     As many as the run makes itself, and as many as it made before the ledger was rebuilt. Those run on dbt-spark's own
-    adapter, which creates every view anew: what the project's adapter saves is its own. Over Spark Connect (dc) they go
-    by the project's adapter, too, which there creates their views anew as well.
+    adapter, which creates every view again: what the project's adapter saves is its own. Over Spark Connect (dc) they go
+    by the project's adapter, too, which there creates their views again as well.
     """
     is_remote = os.environ["RESEQUENCER_TARGET"] == "connect"
     name = "dc" if is_remote else "d"

@@ -34,7 +34,7 @@ class Results:
 
 
 def write(folder: Path, results: Results) -> None:
-    """Write bench.md, bench.json and bench.svg, anew after every measure."""
+    """Write bench.md, bench.json and bench.svg, again after every measure."""
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "bench.md").write_text(table(results))
     measures = [asdict(m) | {"ratio": m.ratio, "verdict": m.verdict} for m in results.measures]

@@ -20,7 +20,7 @@ RECURSION = 20_000
 
 @cache
 def share_depths() -> None:
-    """Let the rules of layout share how deep each word of a file stands: each would find it out anew."""
+    """Let the rules of layout share how deep each word of a file stands: each would find it out again."""
     find = DepthMap.from_parent
 
     # sqlfluff takes trees of the same text for equal, though it knows their words by identity.

@@ -57,8 +57,11 @@ received as (
         ledger.sequence_number,
         ledger.step
     from ledger
-    inner join {{ ref('int_resequencer__heads') }} as heads
-        on ledger.order_group = heads.ruleset and ledger.sequence_id = heads.sequence_id and ledger.epoch = heads.epoch
+    inner join {{ ref('int_resequencer__newest_states') }} as newest_states
+        on
+            ledger.order_group = newest_states.ruleset
+            and ledger.sequence_id = newest_states.sequence_id
+            and ledger.epoch = newest_states.epoch
     left join forgotten
         on
             ledger.order_group = forgotten.order_group
@@ -67,8 +70,8 @@ received as (
     where
         (ledger.disposition = 'released' or (ledger.disposition = 'bypass' and ledger.reason = 'late'))
         and ledger.sequence_number > coalesce(forgotten.forgotten_end, -9223372036854775808)
-        and ledger.sequence_number >= coalesce(heads.first_number, ledger.sequence_number)
-        and ledger.sequence_number <= coalesce(heads.last_number, ledger.sequence_number)
+        and ledger.sequence_number >= coalesce(newest_states.first_number, ledger.sequence_number)
+        and ledger.sequence_number <= coalesce(newest_states.last_number, ledger.sequence_number)
 
 ),
 

@@ -1,5 +1,5 @@
 -- Within a sequence, what leaves is in order: numbers, and keys that are values (double, decimal, string), never decrease
--- in the order of release; where it counts down, they never increase. Sessions begin anew, so they are left out.
+-- in the order of release; where it counts down, they never increase. Sessions begin again, so they are left out.
 with order_groups as (
 
     {{ order_groups_relation() }}

@@ -24,22 +24,22 @@ closures as (
 
     -- Numbers that count down as the ledger orders them: mirrored, they count up.
     select
-        heads.ruleset,
-        heads.sequence_id,
-        heads.epoch,
-        heads.last_number,
-        timestamp_micros(heads.closed_us) as closed_at
-    from {{ ref('int_resequencer__heads') }} as heads
+        newest_states.ruleset,
+        newest_states.sequence_id,
+        newest_states.epoch,
+        newest_states.last_number,
+        timestamp_micros(newest_states.closed_us) as closed_at
+    from {{ ref('int_resequencer__newest_states') }} as newest_states
     left anti join given_up
         on
-            heads.ruleset = given_up.order_group
-            and heads.sequence_id = given_up.sequence_id
-            and heads.epoch = given_up.epoch
-            and heads.last_number between given_up.gap.range_start and given_up.gap.range_end
+            newest_states.ruleset = given_up.order_group
+            and newest_states.sequence_id = given_up.sequence_id
+            and newest_states.epoch = given_up.epoch
+            and newest_states.last_number between given_up.gap.range_start and given_up.gap.range_end
     where
-        heads.is_closed
-        and heads.last_number is not null
-        and heads.gate.ended is null
+        newest_states.is_closed
+        and newest_states.last_number is not null
+        and newest_states.gate.ended is null
 
 ),
 

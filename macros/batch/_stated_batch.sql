@@ -16,7 +16,7 @@
     {%- set rebuilt = run_query(oldest).rows[0][0] | int -%}
     {%- set is_carried = number == 1 or (batches | length > 1 and batches[1][3] | int == number - 1) -%}
     {%- if not is_carried and rebuilt > number -%}
-        {%- do setting_error('resequencer__batch', 'is ' ~ number ~ ', and batch ' ~ rebuilt ~ ' has decided everything anew since (--full-refresh)', 'that batch, or a newer one') -%}
+        {%- do setting_error('resequencer__batch', 'is ' ~ number ~ ', and batch ' ~ rebuilt ~ ' has decided everything again since (--full-refresh)', 'that batch, or a newer one') -%}
     {%- elif not is_carried and (rebuilt != number or batches | length < 2) -%}
         {%- do setting_error('resequencer__batch', 'is ' ~ number ~ ', and what the batch before it carried has been tidied away', 'a newer batch; a larger resequencer__tidy_every keeps more of them') -%}
     {%- endif -%}

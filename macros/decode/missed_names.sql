@@ -1,6 +1,6 @@
 {% macro missed_names(value, type, level=0) -%}
     {#-
-        By what can be told that Spark has missed a name in an object, or in those of a list, as SQL conditions over `value` and over the text in
+        What shows that Spark has missed a name in an object, or in those of a list, as SQL conditions over `value` and over the text in
         small letters, `_read.lower`: a field is null, and its name is there in some letters.
     -#}
     {%- set conditions = [] -%}

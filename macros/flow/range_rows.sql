@@ -2,7 +2,7 @@
     {#-
         What is missing, one row per range and state, as a query; numbers as the sequence is ordered (mirrored where it
         counts down). Of open sequences by the newest batch. `closed`: which rows of closed sequences are read besides, SQL over
-        the ledger; by default all, which is history. `newest`: number of the newest batch; looked up when it is read unless told.
+        the ledger; by default all, which is history. `newest`: number of the newest batch; looked up when it is read unless given.
     -#}
 {%- set fills, links = _fills(), has_mode('linked_by') %}
 with carried as (

@@ -2,7 +2,7 @@
     {#-
         The requests as this run leaves them. New ones at their first attempt. Of those that stand, while something is
         missing: asked again when their time has come, given up after the last attempt; those stay as long as it is
-        missing, so that nobody asks anew. Once nothing is: answered, or given up if not all of it will come.
+        missing, so that nobody asks again. Once nothing is: answered, or given up if not all of it will come.
     -#}
     {%- set is_due = "status <> 'given_up' and next_attempt_us <= clock_us" -%}
     {%- set is_asked = 'is_missing and ' ~ is_due ~ ' and attempt < ' ~ settings().resend.attempts -%}

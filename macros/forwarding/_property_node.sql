@@ -1,6 +1,6 @@
 {% macro _property_node(source, scope, name, at) -%}
     {#-
-        A property as a value (see `_forwarding_node`), with `name` as it is told and `exists`, SQL. Properties are text:
+        A property as a value (see `_forwarding_node`), with `name` as messages show it and `exists`, SQL. Properties are text:
         of kind `property`, which becomes a number or a truth value where it meets one.
         Columns that an action sets are those of `source.prefix`.
     -#}

@@ -17,7 +17,7 @@ macros:
   - name: check_lookback
     docs: {show: false}
     description: "Stops the run where resequencer__arrivals_lookback is a duration and the cursor counts by whole numbers, or the other way round."
-  - name: tell_of_ingest
+  - name: log_ingest
     docs: {show: false}
     description: "After the commit of resequencer__arrivals, says how many records that has taken in, if the run is a long one (post-hook)."
   - name: kafka_option
@@ -826,7 +826,7 @@ macros:
       - name: relation
         type: string
         description: "The table or view."
-  - name: tell_of_missed
+  - name: log_missed
     docs: {show: false}
     description: "Warns of rows of an existing table that have no verdict."
     arguments:

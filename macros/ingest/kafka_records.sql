@@ -45,6 +45,6 @@
                     )) as properties
                 from {{ kafka_stretches(landing, ranges) }}
             ) as sent
-        ) as told
+        ) as records
     ) as named
 {%- endmacro %}

@@ -35,7 +35,7 @@
         {%- do window.update({'found': (found[0] or 0) | int - (found[1] or 0) | int}) -%}
         {%- if found[1] is not none -%}
             {%- set checked = settings() -%}
-            {%- do tell_of_missed(found[1], checked.arrivals_relation, checked.arrivals_cursor, found[2], found[3]) -%}
+            {%- do log_missed(found[1], checked.arrivals_relation, checked.arrivals_cursor, found[2], found[3]) -%}
         {%- endif -%}
     {%- else -%}
         {%- do window.update({'lowest': 1, 'highest': 0}) -%}

@@ -1,7 +1,7 @@
 {% macro new_kafka_ranges(arrivals, landing) -%}
     {#-
         What the partitions of the landing's topics have got that the manifest in `arrivals` (none on the first run) does not hold, as files are
-        told (new_landing_files), in order of path: [{number, path, size, modified_us, is_readable, topic, partition, first, next}].
+        listed (new_landing_files), in order of path: [{number, path, size, modified_us, is_readable, topic, partition, first, next}].
         path: topic-partition, as Kafka writes it. size: bytes of keys and values. first, next: the first offset, and the one behind the last.
     -#}
     {%- if not execute -%}

@@ -1,7 +1,7 @@
 {% macro records_of_lines(landing, lines) -%}
     {#-
         The records in lines of text, as SQL: file_path, place, value. What resequencer__landing.records makes of a line; the line itself, where it
-        gives null or Spark raises an error over it. Their places are counted anew along the file.
+        gives null or Spark raises an error over it. Their places are counted again along the file.
     -#}
     {%- if landing.records is none -%}
         {%- do return(lines) -%}

@@ -2,7 +2,7 @@
     {#-
         Which rows of a table lie at or above the lowest cursor of their partition that matters (table_bounds), as a condition by which Spark can
         skip files, and no more than that; of a partition that is new, all. with_others: or in partitions that are not known yet. It can be
-        told where the partition is one whole number, as Kafka's is.
+        done where the partition is one whole number, as Kafka's is.
     -#}
     {%- set column, is_number = quoted_name(landing.by[0]), landing.by | length == 1 and fields[landing.by[0]] in integer_types() -%}
     {%- set cursor, type = quoted_name(landing.cursor), fields[landing.cursor] -%}

@@ -5,6 +5,6 @@
         ~ ' from ' ~ overlooked_table_rows(landing, arrivals, ranges) ~ " where kind = 'missed'"
     ).rows[0] -%}
     {%- if missed[0] is not none -%}
-        {%- do tell_of_missed(missed[0], landing.relation, landing.cursor, missed[1], missed[2], is_unclear=flags.FULL_REFRESH) -%}
+        {%- do log_missed(missed[0], landing.relation, landing.cursor, missed[1], missed[2], is_unclear=flags.FULL_REFRESH) -%}
     {%- endif -%}
 {%- endmacro %}

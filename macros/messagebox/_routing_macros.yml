@@ -106,7 +106,7 @@ macros:
         description: "The newest batch of the MessageBox; none before the first."
       - name: is_rebuild
         type: bool
-        description: "Whether this run routes all messages anew."
+        description: "Whether this run routes all messages again."
   - name: check_ordered_subscriptions
     docs: {show: false}
     description: "Stops the run where a subscription that has got messages becomes ordered, or is so no more, or is gone before the ledger has taken what it has got."

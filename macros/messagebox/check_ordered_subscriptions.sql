@@ -18,8 +18,8 @@
         ~ ' where valid_from_run <= ' ~ (last or {}).get('run', 0) ~ ' group by subscription having was_once = "true"'
         ~ (' or subscription in ' ~ sql_texts(ordered) if ordered)
     ).rows -%}
-    {%- set is_judged_anew = flags.FULL_REFRESH and settings().route_by == 'newest' -%}
-    {%- for name, was_ordered, was_once, was_always in were if name in all and not is_judged_anew -%}
+    {%- set is_judged_again = flags.FULL_REFRESH and settings().route_by == 'newest' -%}
+    {%- for name, was_ordered, was_once, was_always in were if name in all and not is_judged_again -%}
         {%- set versions_used = [was_once, was_always] if flags.FULL_REFRESH else [was_ordered] -%}
         {%- set is_other = versions_used | reject('equalto', 'true' if name in ordered else 'false') | list | length > 0 -%}
         {%- if is_other and run_query('select 1 from ' ~ box ~ " where disposition = 'reference' and subscription = " ~ sql_text(name) ~ ' limit 1').rows -%}

@@ -1,15 +1,15 @@
 {% macro life_after(state, event) -%}
     {#-
         The life of a component (row `life` of box_types) after an event: rules R7 to R14 of the MessageBox, as SQL. First what the event
-        means (`told`: the instances it is about, what is wrong with it), then what becomes of instances, references and spells, each from
+        means (`meant`: the instances it is about, what is wrong with it), then what becomes of instances, references and spells, each from
         what they were before. A message makes an instance (`founds`), or is added to those that are there.
     -#}
     {%- set s, e = state, event -%}
     {%- set is_held = 'i.state in (4, 32)' -%}
-    {%- set is_target = 'array_contains(told.targets, ' -%}
+    {%- set is_target = 'array_contains(meant.targets, ' -%}
     {%- set its = 'filter(' ~ s ~ '.instances, i -> i.instance = ' -%}
     {%- set waits_here = 'p.until_place is null and p.subscription = ' ~ e ~ '.subscription and p.correlation = ' ~ e ~ '.correlation' -%}
-    {#- The line of a convoy is none that an unsubscribe ends. -#}
+    {#- An unsubscribe does not end the line of a convoy. -#}
     {%- set is_left = 'p.instance = ' ~ e ~ '.instance and coalesce(p.subscription = ' ~ e ~ '.subscription, true) and coalesce(p.correlation = ' ~ e ~ ".correlation, p.correlation not like 'line %')" -%}
     {%- set is_meant = 'r.intake = ' ~ e ~ '.intake and r.place = ' ~ e ~ '.place and r.subscription = ' ~ e ~ ".subscription and r.queue = 'Q' and coalesce(r.instance = " ~ e ~ '.instance, true)' -%}
     {#- What is freed enters the queue; nobody reports of what is not acknowledged, so that is done with it. -#}
@@ -41,7 +41,7 @@
             else i.state
         end
     {%- endset -%}
-    {%- set founding_state = "case when told.founds and " ~ e ~ ".what = 'subscribe' then 8 when " ~ e ~ '.is_stopped then 4 else 256 end' -%}
+    {%- set founding_state = "case when meant.founds and " ~ e ~ ".what = 'subscribe' then 8 when " ~ e ~ '.is_stopped then 4 else 256 end' -%}
     {%- set ends_at_once = e ~ ".what = 'message' and " ~ e ~ ".mode = 'plain' and not " ~ e ~ '.is_stopped and not ' ~ e ~ '.is_acknowledged' -%}
     transform(array(transform(array(named_struct(
         'targets', case
@@ -69,13 +69,13 @@
         when {{ e }}.what = 'complete' then case when exists({{ its }}{{ e }}.instance), i -> i.state = 32) then 'not_applicable' end
         when {{ e }}.what = 'resume' then case when not exists({{ its }}{{ e }}.instance), i -> i.state = 4) then 'not_applicable' end
         when exists({{ its }}{{ e }}.instance), i -> {{ is_held }}) then 'not_applicable'
-    end))[0]), told -> case
-        when told.problem is not null then {{ box_with('life', s, {
-            'answers': 'concat(' ~ s ~ '.answers, array(' ~ box_struct('answer', {'intake': e ~ '.input_intake', 'place': e ~ '.input_place', 'problem': 'told.problem'}) ~ '))',
+    end))[0]), meant -> case
+        when meant.problem is not null then {{ box_with('life', s, {
+            'answers': 'concat(' ~ s ~ '.answers, array(' ~ box_struct('answer', {'intake': e ~ '.input_intake', 'place': e ~ '.input_place', 'problem': 'meant.problem'}) ~ '))',
         }) }}
         else named_struct(
             'instances', concat(
-                transform(filter({{ s }}.instances, i -> not (told.founds and i.instance = {{ e }}.instance and {{ e }}.mode = 'plain') and not {{ is_removed }}), i -> {{ box_with('instance', 'i', {
+                transform(filter({{ s }}.instances, i -> not (meant.founds and i.instance = {{ e }}.instance and {{ e }}.mode = 'plain') and not {{ is_removed }}), i -> {{ box_with('instance', 'i', {
                     'state': 'case when ' ~ is_target ~ 'i.instance) then ' ~ state_after ~ ' else i.state end',
                     'reason': 'case when not ' ~ is_target ~ 'i.instance) then i.reason when ' ~ e ~ ".what = 'suspend' then 'suspended' when " ~ e ~ ".what = 'failed' then 'delivery_failed' when "
                         ~ e ~ ".what = 'complete' then 'completed_with_discarded_messages' when " ~ e ~ ".what in ('resume', 'start', 'ready', 'begin', 'dehydrate', 'break') then null else i.reason end",
@@ -85,7 +85,7 @@
                     'error_description': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('suspend', 'failed') then " ~ e ~ '.error_description when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('resume', 'start', 'complete') then null else i.error_description end",
                     'reference_count': 'i.reference_count + case when ' ~ e ~ ".what = 'message' and " ~ is_target ~ 'i.instance) then 1 else 0 end',
                 }) }}),
-                case when told.founds and not ({{ ends_at_once }}) then array({{ box_struct('instance', {
+                case when meant.founds and not ({{ ends_at_once }}) then array({{ box_struct('instance', {
                     'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'version': e ~ '.version', 'state': founding_state,
                     'reason': 'case when ' ~ e ~ ".what = 'message' and " ~ e ~ ".is_stopped then 'subscription_stopped' end",
                     'created_us': e ~ '.at.us', 'changed_us': e ~ '.at.us', 'reference_count': 'case when ' ~ e ~ ".what = 'message' then 1 else 0 end",
@@ -114,12 +114,12 @@
                     else r
                 end),
                 case when {{ e }}.what = 'message' then transform(
-                    transform(told.targets, k -> named_struct(
+                    transform(meant.targets, k -> named_struct(
                         'instance', k,
-                        'held_in', case when not told.founds then get({{ its }}k), 0).state end,
-                        'founder', case when told.founds then {{ e }}.founder else get({{ its }}k), 0).founder end
+                        'held_in', case when not meant.founds then get({{ its }}k), 0).state end,
+                        'founder', case when meant.founds then {{ e }}.founder else get({{ its }}k), 0).founder end
                     )),
-                    k -> {{ new_reference(e, 'k', 'told.founds') }}
+                    k -> {{ new_reference(e, 'k', 'meant.founds') }}
                 ) else array() end
             ),
             'spells', concat(
@@ -132,7 +132,7 @@
                     else p
                 end),
                 case
-                    when {{ e }}.what = 'message' and {{ e }}.mode = 'line' and told.founds
+                    when {{ e }}.what = 'message' and {{ e }}.mode = 'line' and meant.founds
                         or {{ e }}.what = 'subscribe' and not exists({{ s }}.spells, p -> {{ waits_here }} and p.instance = {{ e }}.instance)
                         then array({{ box_struct('spell', {'instance': e ~ '.instance', 'subscription': e ~ '.subscription', 'correlation': e ~ '.correlation', 'from_place': e ~ '.at'}) }})
                     else array()
@@ -147,11 +147,11 @@
                         'state': 'case when ' ~ is_removed ~ ' then case when ' ~ e ~ ".what in ('terminate', 'unenlist') then 128 else 512 end else " ~ state_after ~ ' end',
                     }) }}
                 ),
-                case when told.founds then array({{ box_struct('step', {
+                case when meant.founds then array({{ box_struct('step', {
                     'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us', 'changed_by': 'coalesce(' ~ e ~ ".said_by, 'routing')",
                     'state': founding_state,
                 }) }}) else array() end,
-                case when told.founds and {{ ends_at_once }} then array({{ box_struct('step', {
+                case when meant.founds and {{ ends_at_once }} then array({{ box_struct('step', {
                     'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us', 'changed_by': "'routing'", 'state': 512,
                 }) }}) else array() end
             ),

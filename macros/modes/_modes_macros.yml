@@ -30,13 +30,13 @@ macros:
       - name: last
         type: string
         description: "SQL of the last number."
-  - name: told_of
+  - name: with_finding
     docs: {show: false}
-    description: "In the fold of int_resequencer__linked, what it has told and one thing more, as SQL."
+    description: "In the fold of int_resequencer__linked, its findings and one more, as SQL."
     arguments:
-      - name: told
+      - name: findings
         type: string
-        description: "SQL of what it has told so far."
+        description: "SQL of its findings so far."
       - name: message
         type: string
         description: "SQL of the message (row linked_message)."
@@ -55,9 +55,9 @@ macros:
   - name: no_sequences
     docs: {show: false}
     description: "What stands in place of a step that no ruleset asks for: a relation of sequences without a row, as SQL."
-  - name: taken_in_turn
+  - name: made_ready
     docs: {show: false}
-    description: "In the fold of int_resequencer__linked, the state once what is held up to follows_to has had its turn, as SQL."
+    description: "In the fold of int_resequencer__linked, the state once what is held up to follows_to is ready, as SQL."
     arguments:
       - name: fields
         type: any

@@ -81,7 +81,7 @@ macros:
         description: "What previous_batch gives."
   - name: count_batch
     docs: {show: false}
-    description: "After the ledger's commit, counts what the batch has come to, for tell_of_batch. Counts nothing where nobody reads it (--quiet)."
+    description: "After the ledger's commit, counts what the batch has come to, for log_batch. Counts nothing where nobody reads it (--quiet)."
   - name: decided_messages
     docs: {show: false}
     description: "The messages of the ledger with their verdicts, and those held as of the newest batch: a query without its end, to which conditions are added."
@@ -125,7 +125,7 @@ macros:
     description: "Operation: prints arrivals, outlets, and incomplete sequences with their first missing range (dbt run-operation resequencer_summary). It reads every outlet."
   - name: spark_says
     docs: {show: false}
-    description: "What Spark itself says over the expression and the values that the detail of a failure names, or none where that cannot be told."
+    description: "What Spark itself says over the expression and the values that the detail of a failure names, or none where that is not known."
     arguments:
       - name: detail
         type: string
@@ -160,7 +160,7 @@ macros:
   - name: validate_settings
     docs: {show: false}
     description: "Checks every setting, also against Spark and the lake, before the first model runs (on-run-start)."
-  - name: tell_of_batch
+  - name: log_batch
     docs: {show: false}
     description: "Runs after the last model of every invocation (on-run-end): logs what the run's batch has come to, as count_batch has counted it."
   - name: what_is_new

@@ -12,14 +12,14 @@
             remedy
         ) -%}
     {%- elif was is not none and was | replace('messagebox, ', '') != arrivals_by() -%}
-        {%- set told = [] -%}
+        {%- set phrases = [] -%}
         {%- for one in [by, was] -%}
             {%- set kind = one | replace('messagebox, ', '') -%}
-            {%- do told.append('taken from resequencer__landing' if kind == 'landing' else 'counted by ' ~ kind) -%}
+            {%- do phrases.append('taken from resequencer__landing' if kind == 'landing' else 'counted by ' ~ kind) -%}
         {%- endfor -%}
         {%- do setting_error(
             'resequencer__arrivals_relation',
-            'makes arrivals ' ~ told[0] ~ ', and until now they were ' ~ told[1] ~ ': what is new could not be told',
+            'makes arrivals ' ~ phrases[0] ~ ', and until now they were ' ~ phrases[1] ~ ': what is new could not be phrases',
             remedy
         ) -%}
     {%- endif -%}

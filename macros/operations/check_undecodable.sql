@@ -2,7 +2,7 @@
     {#-
         Ends the run with an error where Spark raised over more than resequencer__max_undecodable records that it took in: then an expression
         of resequencer__columns is wrong rather than they. What the run has decided stands: they are failures, the others are in
-        order, and the next run goes on behind them. A rebuild says nothing of it anew. What Spark says over each is noted (note_raised).
+        order, and the next run goes on behind them. A rebuild says nothing of it again. What Spark says over each is noted (note_raised).
     -#}
     {%- set batch = current_batch() -%}
     {%- set begins = [] -%}
@@ -25,7 +25,7 @@
                 'raises an error over ' ~ found[0][1] ~ ' records of this run (all columns: ' ~ found[0][3] ~ '), more than resequencer__max_undecodable, which is ' ~ settings().max_undecodable
                 ~ '. They are rows of resequencer__failure ' ~ ('now' if model_relation('resequencer__failure') is not none else 'once the next run has made that view')
                 ~ '; all others are in order, and the next run goes on behind them. The first: ' ~ found[0][2] ~ '; the record: ' ~ first_record,
-                'an expression that reads what is sent. Correct it and run with --full-refresh, which reads all records anew'
+                'an expression that reads what is sent. Correct it and run with --full-refresh, which reads all records again'
             ) -%}
         {%- endif -%}
     {%- endif -%}

@@ -1,6 +1,6 @@
 {% macro count_batch() -%}
     {#-
-        After the ledger's commit, and before older batches are tidied: what this batch has come to, in lines that `tell_of_batch` logs at the
+        After the ledger's commit, and before older batches are tidied: what this batch has come to, in lines that `log_batch` logs at the
         run's end. What has arrived is what the outlets have of this batch, less what was held before. Not asked for where nobody reads it (--quiet).
     -#}
     {%- if execute and not flags.QUIET and not current_batch().is_idle -%}
@@ -13,15 +13,15 @@
             ~ (" or disposition = 'pending' and batch_group = " ~ batch.previous if batch.previous is not none else '') ~ ') group by all order by n desc, reason'
         ).rows -%}
         {%- set now = counted | selectattr('is_new') | list -%}
-        {%- set told = [] -%}
+        {%- set phrases = [] -%}
         {%- for outlet, what in {'released': 'released', 'bypass': 'bypassed', 'failure': 'failed', 'nohit': 'of no ruleset', 'pending': 'held'}.items() -%}
             {%- set of_outlet = now | selectattr('disposition', 'equalto', outlet) | list -%}
             {%- set reasons = [] -%}
             {%- for row in of_outlet if row.reason -%}{%- do reasons.append('{:,} {}'.format(row.n | int, row.reason)) -%}{%- endfor -%}
-            {%- do told.append('{:,} {}'.format(of_outlet | map(attribute='n') | map('int') | sum, what) ~ (' (' ~ reasons | join(', ') ~ ')' if reasons else '')) -%}
+            {%- do phrases.append('{:,} {}'.format(of_outlet | map(attribute='n') | map('int') | sum, what) ~ (' (' ~ reasons | join(', ') ~ ')' if reasons else '')) -%}
         {%- endfor -%}
         {%- set arrived = (now | map(attribute='n') | map('int') | sum) - (counted | rejectattr('is_new') | map(attribute='n') | map('int') | sum) -%}
-        {%- set lines = ['{:,} arrived: '.format(arrived) ~ told | join(', ')] -%}
+        {%- set lines = ['{:,} arrived: '.format(arrived) ~ phrases | join(', ')] -%}
         {%- set late = now | map(attribute='late_count') | map('int') | sum -%}
         {%- if late > 0 -%}
             {%- set most = modules.datetime.timedelta(microseconds=now | map(attribute='late_us') | reject('none') | map('int') | max) -%}

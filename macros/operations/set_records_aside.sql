@@ -1,7 +1,7 @@
 {% macro set_records_aside() -%}
     {#-
         This project's adapter calls it where Spark has raised an error in a run. It seeks the records that raise it, by halving what is new, notes
-        them in resequencer__set_aside, and makes the decoder's view anew, in which they are failures then. Returns how many; 0: no record is the cause.
+        them in resequencer__set_aside, and makes the decoder's view again, in which they are failures then. Returns how many; 0: no record is the cause.
         Raises an error at more than resequencer__max_undecodable: those stay noted, and the next run goes on behind them.
     -#}
     {%- set computed = _computed_of_records() -%}
@@ -25,7 +25,7 @@
             'resequencer__max_undecodable',
             'is ' ~ settings().max_undecodable ~ ', and Spark raises an error over ' ~ found | length ~ ' records of this run, or more. These are set aside, and the next run goes on behind them.'
             ~ ' The first: ' ~ found[0].error ~ ' The record: ' ~ found[0].record,
-            'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset or a subscription, is wrong. Correct it and run with --full-refresh, which reads all records anew'
+            'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset or a subscription, is wrong. Correct it and run with --full-refresh, which reads all records again'
             ~ (' (and with resequencer__route_by: newest, or they meet the subscriptions of then)' if has_subscriptions() else '')
         ) -%}
     {%- endif -%}

@@ -1,7 +1,7 @@
 {% macro spark_says(detail, raw_record, fields) -%}
     {#-
         What Spark itself says over the expression and the values that the detail of a failure names (macro raised), or none where that cannot be
-        told: the values were too long to be kept, or do not raise by themselves. Spark computes what is constant as it plans, and EXPLAIN gives
+        known: the values were too long to be kept, or do not raise by themselves. Spark computes what is constant as it plans, and EXPLAIN gives
         back what it raises then. `fields`: those that records are decoded by.
     -#}
     {%- set named = modules.re.match('(?s)(\\w+)' ~ raised_over() ~ '(.*?)(?:, where (\\{.*\\}))?$', detail) -%}

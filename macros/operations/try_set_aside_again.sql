@@ -1,6 +1,6 @@
 {% macro try_set_aside_again() -%}
     {#-
-        Before a rebuild of the ledger: forgets the records that were set aside under other settings than these, so that they are read anew.
+        Before a rebuild of the ledger: forgets the records that were set aside under other settings than these, so that they are read again.
         No other run may: their verdict stands, and views that read them again would raise.
     -#}
     {%- set table = set_aside_table() -%}

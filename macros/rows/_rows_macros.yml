@@ -97,7 +97,7 @@ macros:
       - name: judged_as
         type: string
         description: "SQL of what an earlier run has found of it: candidate, or null."
-  - name: head_that_begins
+  - name: initial_state
     docs: {show: false}
     description: "The state of a sequence for which nothing has arrived yet, as SQL."
     arguments:
@@ -236,8 +236,8 @@ macros:
       up to which all has to have left or been given up (needs); and of what the fold in int_resequencer__linked finds out why it is bypassed
       (reason), how many numbers it settles, how many it covers that nothing below it does, and beside the anchor the ranges given up (ranges).
 
-      linked: how a sequence stands in that fold. turn, turned_us: the highest number that has had its turn, and when. follows_to: up to where
-      things follow. held: linked_message, what waits. told: what is to be said of single messages (row told; was_held: it was held before it was
+      linked: how a sequence stands in that fold. threshold, threshold_us: the highest number that has had its turn, and when. follows_to: up to where
+      things follow. held: linked_message, what waits. findings: what is to be said of single messages (row finding; was_held: it was held before it was
       found to be a repeat). by_clock: what was given up by the clock.
 
       batch: one run: its clock, that of the run before, what it took in (after from, up to to), whether sequences have been reset

@@ -41,7 +41,7 @@
             'given_up_places', nullif(given_up_places, 0),
             'suspended_at', {{ number_at('suspension.from_position') }},
             'suspended_by', {{ number_at('suspension.below_position') }},
-            'suspends_us', reached_us + suspends_after_us,
+            'suspends_us', gap_seen_us + suspends_after_us,
             'begins_at', before.begins_at,
             'first_us', coalesce(before.first_us, first_us),
             'gate', delivery_state,

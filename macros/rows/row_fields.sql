@@ -80,10 +80,10 @@
             'linked_by': 'string', 'first': 'bigint', 'needs': 'bigint', 'reason': 'string', 'settles': 'bigint', 'covers': 'bigint', 'was_held': 'boolean',
             'ranges': 'array<{skipped_range}>',
         },
-        'told': {'came_at': '{moment}', 'ready_at': '{moment}', 'reason': 'string', 'settles': 'bigint', 'was_held': 'boolean'},
+        'finding': {'came_at': '{moment}', 'ready_at': '{moment}', 'reason': 'string', 'settles': 'bigint', 'was_held': 'boolean'},
         'linked': {
-            'turn': 'bigint', 'turned_us': 'bigint', 'follows_to': 'bigint', 'held': 'array<{linked_message}>', 'ranges': 'array<{skipped_range}>',
-            'told': 'array<{told}>', 'by_clock': 'array<{skipped_range}>',
+            'threshold': 'bigint', 'threshold_us': 'bigint', 'follows_to': 'bigint', 'held': 'array<{linked_message}>', 'ranges': 'array<{skipped_range}>',
+            'findings': 'array<{finding}>', 'by_clock': 'array<{skipped_range}>',
         },
         'aside': {
             'state': '{sequence_state}', 'skipped': '{skipped_range}', 'last_key_value': '{key_value}', 'claim': '{claim}', 'filled_by': 'string',

@@ -8,6 +8,6 @@
         {%- do names.append(name) -%}
         {%- do lacking.append('case when nullif(' ~ field_expression(name) ~ ", '') is null then " ~ sql_text(name) ~ ' end') -%}
     {%- endfor -%}
-    {%- set told = "coalesce(concat('what " ~ field ~ " names is missing: ', nullif(concat_ws(', ', " ~ lacking | join(', ') ~ "), '')), 'nothing is left of what " ~ field ~ " names')" -%}
-    {%- do return(told if besides is none else 'concat(' ~ told ~ ', ' ~ lacking_besides(names + besides) ~ ')') -%}
+    {%- set phrase = "coalesce(concat('what " ~ field ~ " names is missing: ', nullif(concat_ws(', ', " ~ lacking | join(', ') ~ "), '')), 'nothing is left of what " ~ field ~ " names')" -%}
+    {%- do return(phrase if besides is none else 'concat(' ~ phrase ~ ', ' ~ lacking_besides(names + besides) ~ ')') -%}
 {%- endmacro %}

@@ -36,7 +36,7 @@
     {%- set restart = entry.get('restart') -%}
     {%- if restart is not none -%}
         {%- if restart is not mapping or not restart -%}
-            {%- do setting_error(setting ~ '.restart', 'is not a mapping', 'what a new beginning is told by, such as {backward: 100} or {silence: 10m}') -%}
+            {%- do setting_error(setting ~ '.restart', 'is not a mapping', 'what shows a new beginning, such as {backward: 100} or {silence: 10m}') -%}
         {%- endif -%}
         {%- for name in restart if name not in restart_fields() -%}
             {%- do _unknown_name_error(setting ~ '.restart', name, restart_fields() | list) -%}
@@ -55,7 +55,7 @@
         {%- endif -%}
         {%- do fields.update({'restarts': fields.begins_by_repeat or [fields.backward, fields.forward, fields.silence_us] | reject('none') | list | length > 0}) -%}
         {%- if not fields.restarts -%}
-            {%- do setting_error(setting ~ '.restart', 'says nothing that a new beginning is told by', 'backward, forward, silence or repeat; or leave restart out') -%}
+            {%- do setting_error(setting ~ '.restart', 'names nothing that shows a new beginning', 'backward, forward, silence or repeat; or leave restart out') -%}
         {%- endif -%}
         {%- if fields.within_us is not none and counter_count is none and fields.backward is none and fields.forward is none -%}
             {%- do setting_error(setting ~ '.restart.within', 'is set, but silence and repeat wait for no confirmation', 'left out; or give backward or forward') -%}
@@ -120,7 +120,7 @@
     {%- endif -%}
     {%- set is_compared = fields.restarts or fields.max_gap is not none or fields.reopen_after_us is not none -%}
     {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none or entry.get('start_after') is not none -%}
-    {#- With span_to and previous no action ends an epoch (int_resequencer__turning). -#}
+    {#- With span_to and previous no action ends an epoch (int_resequencer__ends_and_resets). -#}
     {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
     {%- if counter_count is not none and reopens and goes_by_itself -%}
         {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}

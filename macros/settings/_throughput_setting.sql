@@ -20,13 +20,13 @@
     {%- if attempts is not none and (attempts is not string or not modules.re.fullmatch('[\\w`.-]+', attempts)) -%}
         {%- do setting_error(setting ~ '.attempts', 'is ' ~ attempts | tojson, 'the name of a table or view of deliveries, such as raw.attempts') -%}
     {%- endif -%}
-    {%- set is_told = attempts is not none or has_deliveries -%}
+    {%- set is_observed = attempts is not none or has_deliveries -%}
     {%- set has_service_time = value.get('service_time') is not none -%}
-    {%- for field in ['service_variation', 'failure_rate'] if is_told and not has_service_time and field in value -%}
+    {%- for field in ['service_variation', 'failure_rate'] if is_observed and not has_service_time and field in value -%}
         {%- set remedy = 'left out; or set with service_time too, to hold for as long as they tell too little' -%}
         {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ ('attempts' if attempts is not none else 'resequencer__deliveries') ~ ', which tell it', remedy) -%}
     {%- endfor -%}
-    {%- if not is_told and not has_service_time -%}
+    {%- if not is_observed and not has_service_time -%}
         {%- do setting_error(setting ~ '.service_time', 'is not set, and neither attempts nor resequencer__deliveries are', 'a duration such as 100ms: what one attempt at a message takes on average') -%}
     {%- endif -%}
 

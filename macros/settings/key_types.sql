@@ -1,7 +1,7 @@
 {% macro key_types() -%}
     {#-
         What a key can be; a new type is one more entry. Of `sequence` numbers have no gaps; of all others only the order is known; `arrival` has none at all.
-          wrong   how a key is told that is none of the type
+          wrong   the words for a key that is not of the type
           field   the ledger orders by a bigint. A type that has none is ranked by its value, which it keeps as a decimal, a double or a string
           value   SQL of that value, `{}` being the key's text; null where it is none. Where a macro reads it instead: key_part_value
 

@@ -3,7 +3,7 @@
         Stops the run before anything is written: which setting, what is wrong with it, what it may be. dbt shows the calls of macros under
         an error of compilation; this project's own adapter has one without them.
     -#}
-    {%- set message = setting ~ ' ' ~ problem ~ (' ' if problem.endswith('?') else '. ') ~ 'It may be: ' ~ remedy ~ '.' -%}
+    {%- set message = setting ~ ' ' ~ problem ~ (' ' if problem.endswith('?') else '. ') ~ 'Expected: ' ~ remedy ~ '.' -%}
     {%- if target.type == 'sparksession' -%}
         {%- do adapter.stop_for_configuration(message) -%}
     {%- endif -%}

@@ -9,11 +9,11 @@
     {#- Records and references are merged at different times; a record that stayed without its references would be backfilled twice. -#}
     {%- set ingest = 'shiftright(coalesce(intake, founder_intake), 24)' -%}
     {%- do run_query(
-        'insert into ' ~ box ~ ' replace where ' ~ old ~ ' select * from ' ~ box ~ ' as told where ' ~ old
+        'insert into ' ~ box ~ ' replace where ' ~ old ~ ' select * from ' ~ box ~ ' as old_rows where ' ~ old
         ~ " and (disposition in ('reference', 'change', 'unroutable') and (" ~ ingest ~ ' > ' ~ last ~ ' or ' ~ ingest ~ ' in (' ~ referenced ~ '))'
         ~ " or kind = 'instance' and exists(select 1 from " ~ box ~ " as alive where alive.disposition = 'instance'"
         ~ ' and alive.batch_group = ' ~ newest_messagebox_batch().number
-        ~ ' and alive.instance.founder.intake <=> told.founder_intake and alive.instance.founder.place <=> told.founder_place'
-        ~ ' and alive.instance.founder.subscription <=> told.founder_subscription and alive.instance.founder.given <=> told.given_instance))'
+        ~ ' and alive.instance.founder.intake <=> old_rows.founder_intake and alive.instance.founder.place <=> old_rows.founder_place'
+        ~ ' and alive.instance.founder.subscription <=> old_rows.founder_subscription and alive.instance.founder.given <=> old_rows.given_instance))'
     ) -%}
 {%- endmacro %}

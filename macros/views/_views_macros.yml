@@ -7,7 +7,7 @@ macros:
   - name: new_batches
     description: >
       For incremental models of other projects: what such a model has not read yet of an outlet, as a condition on batch_id; all of it in its
-      first run and with --full-refresh. The model keeps the column batch_id. Raises an error where the ledger has been built anew since
+      first run and with --full-refresh. The model keeps the column batch_id. Raises an error where the ledger has been built again since
       (--full-refresh): then nothing tells what has been read.
     arguments:
       - name: relation

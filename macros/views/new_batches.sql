@@ -17,7 +17,7 @@
     {%- set begins_again = 'select 1 from ' ~ ledger ~ " where disposition = 'current' having max(batch.number) < " ~ newest -%}
     {%- if run_query(begins_again).rows or (not run_query(is_read).rows and not run_query(has_forgotten).rows) -%}
         {%- do exceptions.raise_compiler_error(
-            relation.identifier ~ ' has been built anew since ' ~ this.identifier ~ ' last read it: build '
+            relation.identifier ~ ' has been built again since ' ~ this.identifier ~ ' last read it: build '
             ~ this.identifier ~ ' with --full-refresh, too.'
         ) -%}
     {%- endif -%}

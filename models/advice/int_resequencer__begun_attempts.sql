@@ -15,11 +15,11 @@ with attempts as (
 
 ),
 
-told as (
+attempts_read as (
 
     select
         *,
-        count(begun_at) over () > 0 as is_told
+        count(begun_at) over () > 0 as has_begun_at
     from attempts
 
 ),
@@ -31,14 +31,14 @@ final as (
     select
         message_id,
         case
-            when is_told then begun_at
+            when has_begun_at then begun_at
             else greatest(handed_on_at, lag(at) over (partition by consumer order by at asc, handed_on_at asc, message_id asc))
         end as sent_at,
         at,
         outcome,
-        case when is_told then consumer else coalesce(consumer, '') end as consumer
-    from told
-    where begun_at is not null or not is_told
+        case when has_begun_at then consumer else coalesce(consumer, '') end as consumer
+    from attempts_read
+    where begun_at is not null or not has_begun_at
 
 )
 

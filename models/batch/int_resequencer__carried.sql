@@ -21,7 +21,7 @@ closed as (
 
 final as (
 
-    -- One row per thing that the batch before left to this one, as the ledger has it.
+    -- One row per entry that the batch before left to this one, as the ledger has it.
     select * from ledger
     where
         batch_group = (select batch.previous from batch)

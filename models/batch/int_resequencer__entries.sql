@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 -- computed once
-with things as (
+with entries as (
 
     select * from {{ ref('int_resequencer__with_claims') }}
 
@@ -24,12 +24,14 @@ ordered as (
     -- What is rejected, or later than the clock, stands beside all sequences. A number that counts down is read in the mirror, where
     -- ~number counts up.
     select
-        things.*,
+        entries.*,
         coalesce(
-            things.kind <> 'message' or (things.rejection_outlet is null and things.came_at.us <= (select batch.clock_us from batch)), false
+            entries.kind <> 'message' or (entries.rejection_outlet is null and entries.came_at.us <= (select batch.clock_us from batch)),
+            false
         ) as is_ordered,
         case
-            when order_groups.is_descending and things.kind in ('message', 'claim', 'left', 'fill') then ~things.number else things.number
+            when order_groups.is_descending and entries.kind in ('message', 'claim', 'left', 'fill') then ~entries.number
+            else entries.number
         end as mirrored,
         order_groups.is_unique,
         order_groups.releases_repeats,
@@ -41,20 +43,22 @@ ordered as (
         -- shorter lets it leave when it comes into force.
         {% if has_mode('auto') -%}
         case
-            when order_groups.bake_periods is null or things.came_at.us is null then coalesce(things.aside.baking_since_us, things.came_at.us) + order_groups.bake_us
+            when order_groups.bake_periods is null or entries.came_at.us is null
+                then coalesce(entries.aside.baking_since_us, entries.came_at.us) + order_groups.bake_us
             else array_min(transform(
                 filter(
                     order_groups.bake_periods,
-                    period -> period.bake_us is not null and greatest(period.from_us, coalesce(things.aside.baking_since_us, things.came_at.us) + period.bake_us) <= period.to_us
+                    period -> period.bake_us is not null
+                    and greatest(period.from_us, coalesce(entries.aside.baking_since_us, entries.came_at.us) + period.bake_us) <= period.to_us
                 ),
-                period -> greatest(period.from_us, coalesce(things.aside.baking_since_us, things.came_at.us) + period.bake_us)
+                period -> greatest(period.from_us, coalesce(entries.aside.baking_since_us, entries.came_at.us) + period.bake_us)
             ))
         end as bakes_us
         {%- else -%}
-        coalesce(things.aside.baking_since_us, things.came_at.us) + order_groups.bake_us as bakes_us
+        coalesce(entries.aside.baking_since_us, entries.came_at.us) + order_groups.bake_us as bakes_us
         {%- endif %}
-    from things
-    left join order_groups on things.order_group = order_groups.order_group
+    from entries
+    left join order_groups on entries.order_group = order_groups.order_group
 
 ),
 

@@ -81,7 +81,7 @@ unit_tests:
               ('message', 'readings', 7, 100, null),
               ('claim', 'readings', 7, 100, null),
               ('message', 'repeats', 7, 100, null)
-              as things (kind, order_group, number, at, outlet)
+              as entries (kind, order_group, number, at, outlet)
     expect:
       format: dict
       rows:

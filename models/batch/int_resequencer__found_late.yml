@@ -18,7 +18,7 @@ unit_tests:
     model: int_resequencer__found_late
     description: >
       The last position is 20. From 15 on rows are taken in late, from 10 on they are missed. Rows by position and content (place): of two that are equal, one is known.
-      At 16 a row that was read is not there any more: which are new cannot be told.
+      At 16 a row that was read is not there any more: it is not known which are new.
     overrides:
       macros:
         current_batch:

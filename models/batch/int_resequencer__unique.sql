@@ -5,7 +5,7 @@
     remembers the first ones (seen), each in the batch that it came in.
 -#}
 -- depends_on: {{ ref('int_resequencer__batch') }}, {{ ref('int_resequencer__order_groups') }}
-with things as (
+with entries as (
 
     select * from {{ ref('int_resequencer__with_actions') }}
 
@@ -34,15 +34,15 @@ asking as (
 
     -- One row per message that comes now, of an order group whose ids are unique for some time.
     select
-        things.order_group,
-        things.message.message_id,
-        things.came_at,
+        entries.order_group,
+        entries.message.message_id,
+        entries.came_at,
         order_groups.unique_us
-    from things
-    inner join order_groups on things.order_group = order_groups.order_group and order_groups.unique_us is not null
+    from entries
+    inner join order_groups on entries.order_group = order_groups.order_group and order_groups.unique_us is not null
     where
-        things.kind = 'message' and things.is_new and things.aside.is_first_of_id is null and things.rejection_outlet is null
-        and things.came_at.us <= (select batch.clock_us from batch)
+        entries.kind = 'message' and entries.is_new and entries.aside.is_first_of_id is null and entries.rejection_outlet is null
+        and entries.came_at.us <= (select batch.clock_us from batch)
 
 ),
 
@@ -97,14 +97,14 @@ folded as (
 found as (
 
     select
-        things.*,
-        array_contains(folded.firsts, things.came_at) as is_first
-    from things
+        entries.*,
+        array_contains(folded.firsts, entries.came_at) as is_first
+    from entries
     left join folded
         on
-            things.kind = 'message' and things.is_new and things.rejection_outlet is null and things.aside.is_first_of_id is null
-            and things.came_at.us <= (select batch.clock_us from batch)
-            and things.order_group = folded.order_group and things.message.message_id = folded.message_id
+            entries.kind = 'message' and entries.is_new and entries.rejection_outlet is null and entries.aside.is_first_of_id is null
+            and entries.came_at.us <= (select batch.clock_us from batch)
+            and entries.order_group = folded.order_group and entries.message.message_id = folded.message_id
 
 ),
 
@@ -120,7 +120,7 @@ final as (
 {% else %}
 final as (
 
-    select * from things
+    select * from entries
 
 )
 {% endif %}

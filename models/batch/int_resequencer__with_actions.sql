@@ -3,12 +3,12 @@
 {#- What operators and senders add: numbers that will not come (skip, gap_fill), and sequences that begin again (reset). -#}
 -- depends_on: {{ ref('int_resequencer__batch') }}
 -- depends_on: {{ ref('int_resequencer__filled') }}
--- depends_on: {{ ref('int_resequencer__turning') }}
+-- depends_on: {{ ref('int_resequencer__ends_and_resets') }}
 {%- set batch = current_batch() %}
 
-with things as (
+with entries as (
 
-    select * from {{ ref('int_resequencer__things') }}
+    select * from {{ ref('int_resequencer__new_and_carried') }}
 
 ),
 
@@ -19,15 +19,15 @@ filled as (
 
 ),
 
-turning as (
+ends_and_resets as (
 
-    select * from {{ ref('int_resequencer__turning') }}
+    select * from {{ ref('int_resequencer__ends_and_resets') }}
 
 ),
 
 added as (
 
-    select * from things
+    select * from entries
     union all
     select
         'fill' as kind,
@@ -54,15 +54,15 @@ added as (
         came_at,
         null as rejection_outlet,
         null as message,
-        {{ aside(state=head_that_begins('begins_at', arrived_us='came_at.us')) }} as aside
-    from turning
+        {{ aside(state=initial_state('begins_at', arrived_us='came_at.us')) }} as aside
+    from ends_and_resets
     where action = 'reset'
 
 ),
 
 begun as (
 
-    -- One row per thing, with when its sequence began.
+    -- One row per entry, with when its sequence began.
     select
         *,
         min(
@@ -85,7 +85,7 @@ final as (
 {% else %}
 final as (
 
-    select * from things
+    select * from entries
 
 )
 {% endif %}

@@ -5,7 +5,7 @@ models:
     description: >
       One row is one thing that takes part, and what operators and senders add to them: a number that will not come (skip, gap_fill) is a thing of
       kind fill, a sequence that begins again (reset) one of kind state. A sequence of which nothing has come by then has no number to fill and no
-      epoch to end, so there they are left out. Columns as in int_resequencer__things.
+      epoch to end, so there they are left out. Columns as in int_resequencer__new_and_carried.
     columns:
       - name: kind
         description: As before; fill for a number that is filled, state for a sequence that begins again.
@@ -38,7 +38,7 @@ unit_tests:
         format: sql
         rows: |
           select 7L as number
-      - input: ref('int_resequencer__things')
+      - input: ref('int_resequencer__new_and_carried')
         format: sql
         rows: |
           select
@@ -53,7 +53,7 @@ unit_tests:
               ('refused', 'message', 1, 3, 'failure'),
               ('closed_fill', 'state', 2, null, null),
               ('closed_fill', 'fill', 4, 40, null)
-              as things (group_key, kind, number, at, outlet)
+              as entries (group_key, kind, number, at, outlet)
       - input: ref('int_resequencer__filled')
         format: sql
         rows: |
@@ -61,13 +61,13 @@ unit_tests:
               'orders' as order_group, group_key, cast(number as bigint) as number, 'skip' as filled_by,
               named_struct('us', cast(at as bigint), 'ingest', -9L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', 1L) as came_at
           from values ('carried', 3, 1), ('new', 2, 4), ('new', 3, 6), ('refused', 2, 8), ('nothing_came', 1, 8) as filled (group_key, number, at)
-      - input: ref('int_resequencer__turning')
+      - input: ref('int_resequencer__ends_and_resets')
         format: sql
         rows: |
           select
               'orders' as order_group, group_key, action, cast(begins_at as bigint) as begins_at,
               named_struct('us', cast(at as bigint), 'ingest', -9L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', 1L) as came_at
-          from values ('carried', 'reset', 10, 9), ('carried', 'close', null, 8), ('new', 'reset', 1, 5), ('refused', 'reset', 1, 9) as turning (group_key, action, begins_at, at)
+          from values ('carried', 'reset', 10, 9), ('carried', 'close', null, 8), ('new', 'reset', 1, 5), ('refused', 'reset', 1, 9) as ends_and_resets (group_key, action, begins_at, at)
     expect:
       format: csv
       rows: |

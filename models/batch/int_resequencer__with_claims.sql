@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 -- depends_on: {{ ref('int_resequencer__batch') }}
-with things as (
+with entries as (
 
     select * from {{ ref('int_resequencer__unique') }}
 
@@ -18,16 +18,16 @@ final as (
 
     -- A claim is a message that goes its way at once, and, where it has a group, a mark in the sequence.
     select
-        things.* except (kind),
+        entries.* except (kind),
         kinds.kind
-    from things
+    from entries
     lateral view explode(
         case
             when
-                things.kind = 'message' and things.aside.claim.is_claim and things.came_at.us <= (select batch.clock_us from batch)
-                and (things.rejection_outlet = 'nohit' or things.message.rejection_reason = 'missing_key')
+                entries.kind = 'message' and entries.aside.claim.is_claim and entries.came_at.us <= (select batch.clock_us from batch)
+                and (entries.rejection_outlet = 'nohit' or entries.message.rejection_reason = 'missing_key')
                 then array('message', 'claim')
-            else array(things.kind)
+            else array(entries.kind)
         end
     ) kinds as kind
 
@@ -36,9 +36,9 @@ final as (
 final as (
 
     select
-        things.* except (kind),
-        things.kind
-    from things
+        entries.* except (kind),
+        entries.kind
+    from entries
 
 )
 {% endif %}

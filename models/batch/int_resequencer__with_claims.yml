@@ -35,7 +35,7 @@ unit_tests:
               ('unreadable', 'message', 100, 'failure', 'undecodable', true),
               ('may_be_claimed', 'message', 100, 'nohit', null, false),
               ('remembered', 'claim', 50, null, null, true)
-              as things (id, kind, at, outlet, reason, is_claim)
+              as entries (id, kind, at, outlet, reason, is_claim)
     expect:
       format: csv
       rows: |

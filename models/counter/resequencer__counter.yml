@@ -4,7 +4,7 @@ models:
   - name: resequencer__counter
     description: >
       A counter (resequencer__counter, docs/counter.md): one row is one message of a table, with its columns, and with the next number of its sequence: 1, 2, 3 …
-      without a gap, and none twice, however runs end. What has been numbered keeps its number; a full refresh does not number anew.
+      without a gap, and none twice, however runs end. What has been numbered keeps its number; a full refresh does not number again.
     data_tests:
       - unique_together:
           arguments:

@@ -16,7 +16,7 @@
             'heard', case when said.attempts is not null then struct(said.attempts, said.is_failing, said.is_over, said.is_again) end
         )
 {%- endset %}
-{#- Where operators do not end or begin sequences (int_resequencer__turning), by order group. -#}
+{#- Where operators do not end or begin sequences (int_resequencer__ends_and_resets), by order group. -#}
 {%- set unturned = turned_away() %}
 
 with courses as (

@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral') }}
 
-{#- What the folds that find epochs are told of deliveries and actions: what ends a silence, and what holds it off. -#}
+{#- What the folds that find epochs need of deliveries and actions: what ends a silence, and what holds it off. -#}
 with noted as (
 
     -- One row per report. An action ends a silence whatever comes of it.

@@ -50,7 +50,7 @@ unit_tests:
               (2, 'keys', 'too_many_keys', 4, 7, null, 5),
               (2, 'unlimited', 'unlimited', 4, 7, null, 2),
               (2, 'unlimited_wraps', 'unlimited_wraps', 4, 7, null, 2)
-              as heads (batch, line, sequence_id, left_threshold, highest, last, pending)
+              as newest_states (batch, line, sequence_id, left_threshold, highest, last, pending)
           union all
           select 'current', 0, null, null, null, null, named_struct('number', cast(2 as bigint))
     expect:
@@ -154,7 +154,7 @@ unit_tests:
       Chunks of 10, two attempts, 10 s and then 30, at most 4 a sequence; clock at 100 s. What is missing is asked for by
       chunk (gap), as far as it may be sent (narrow), nearest first (huge), and only what no request asks for (partly_filled,
       other_chunks). Asked again when its time has come (due), given up after that (exhausted), and then neither asked nor
-      counted anew (given_up, full). Sent once a delivery of the newest attempt is reported (reported, not
+      counted again (given_up, full). Sent once a delivery of the newest attempt is reported (reported, not
       reported_before, not failed). Settled in the run's own partition: answered (came, came_and_closed), given up (skipped,
       forgotten, gone, came_after_all). Counting down it is the same in the mirror (down).
     overrides:

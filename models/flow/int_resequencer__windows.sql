@@ -1,4 +1,4 @@
-with heads as (
+with newest_states as (
 
     -- One row per open sequence.
     select
@@ -21,9 +21,9 @@ spanned as (
 
     -- With the numbers its window spans. Of a counter that wraps at most half its range: more could not be told apart.
     select
-        heads.order_group as ruleset,
-        heads.sequence_id,
-        heads.epoch,
+        newest_states.order_group as ruleset,
+        newest_states.sequence_id,
+        newest_states.epoch,
         order_groups.is_sequence,
         order_groups.is_descending,
         order_groups.step,
@@ -34,15 +34,15 @@ spanned as (
         end as span,
         case
             when order_groups.is_sequence
-                then {{ next_number('heads.head.left_threshold', 'order_groups.start_number', 'order_groups.step') }}
+                then {{ next_number('newest_states.head.left_threshold', 'order_groups.start_number', 'order_groups.step') }}
         end as next_expected,
-        heads.head.left_threshold,
-        heads.head.highest_received,
-        heads.head.last_number,
-        heads.head.pending_count as buffered,
-        heads.head.updated_us
-    from heads
-    inner join order_groups on heads.order_group = order_groups.order_group
+        newest_states.head.left_threshold,
+        newest_states.head.highest_received,
+        newest_states.head.last_number,
+        newest_states.head.pending_count as buffered,
+        newest_states.head.updated_us
+    from newest_states
+    inner join order_groups on newest_states.order_group = order_groups.order_group
 
 ),
 

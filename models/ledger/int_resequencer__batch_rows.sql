@@ -28,7 +28,7 @@ select
     {{ ledger_row({'batch': this_batch, 'disposition': 'kind', 'batch_id': 'cast(number as bigint)'}) }}
 from values ('batch', {{ batch.number }}), ('current', 0) as kinds (kind, number)
 {% if batch.is_rebuild %}
-{#- The former batches, in one group with all that is decided anew. An older version's have fewer fields. -#}
+{#- The former batches, in one group with all that is decided again. An older version's have fewer fields. -#}
 {%- set exactly = "map('timestampFormat', 'yyyy-MM-dd HH:mm:ss.SSSSSSXXX')" %}
 {%- set former_batch = 'from_json(to_json(batch, ' ~ exactly ~ '), ' ~ sql_text(row_type('batch')) ~ ', ' ~ exactly ~ ')' %}
 union all

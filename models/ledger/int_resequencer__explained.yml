@@ -34,7 +34,7 @@ unit_tests:
               1L as start_position, cast(begins_at as bigint) as begins_at, '9' as last_text,
               named_struct('suspends_us', suspends, 'left_threshold', case when name = 'auto_going_on' then 3L end) as state,
               named_struct('is_last', name = 'contradictory', 'sequence_total', 8L, 'rejection_detail', case when name = 'rejected' then 'no number' end) as message,
-              case when name = 'parked' then 'parked' end as kept_reason, named_struct('us', case when name = 'whole_tick' then 99L end) as leaves_at,
+              case when name = 'parked' then 'parked' end as kept_reason, named_struct('us', case when name = 'whole_tick' then 99L end) as released_at,
               case name when 'expired' then 'expiration' when 'terminated' then 'termination' end as ended_by, 1000001L as ended_us
           from values
               ('predecessor', 'pending', 'baking', 'contiguous', false, 1, null),

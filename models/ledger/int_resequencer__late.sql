@@ -32,7 +32,7 @@ events as (
         {{ came_as('verdicts.') }} as came_as,
         case
             when verdicts.reason = 'late' or verdicts.kind = 'claim' then verdicts.came_at
-            when verdicts.kind in ('message', 'fill') then verdicts.leaves_at
+            when verdicts.kind in ('message', 'fill') then verdicts.released_at
         end as at,
         case
             when verdicts.reason = 'late' then null
@@ -42,8 +42,8 @@ events as (
                 then struct(verdicts.position, -verdicts.aside.state.threshold_released_us as unreleased_us)
             when
                 (verdicts.kind = 'fill' or verdicts.verdict in ('released', 'pending'))
-                and verdicts.kernel <> 'sessions' and verdicts.is_ready and verdicts.leaves_at is not null
-                then struct(verdicts.position, -verdicts.leaves_at.us as unreleased_us)
+                and verdicts.kernel <> 'sessions' and verdicts.is_ready and verdicts.released_at is not null
+                then struct(verdicts.position, -verdicts.released_at.us as unreleased_us)
         end as release
     from verdicts
     left semi join concerned
@@ -57,7 +57,7 @@ events as (
 
 measured as (
 
-    -- What is held as a whole may leave by the very message that is late (it told the last number): then it has left first.
+    -- What is held as a whole may leave by the very message that is late (it announced the last number): then it has left first.
     select
         *,
         max(release) over up_to_here as released_then

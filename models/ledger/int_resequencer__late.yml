@@ -35,7 +35,7 @@ unit_tests:
               true as is_ordered, 1L as sequence_key, name as group_key, 1L as epoch, kind, reason, case when reason = 'late' then 'bypass' when name = 'behind_last' then 'bypass' when kind = 'message' then 'released' end as verdict,
               'contiguous' as kernel, cast(position as bigint) as position,
               named_struct('us', cast(at * 1000 as bigint), 'intake', name, 'place', position) as came_at,
-              named_struct('us', cast(leaves * 1000 as bigint), 'intake', name, 'place', position) as leaves_at, name in ('whole', 'unfinished') as holds_whole, leaves is not null or name = 'unfinished' as is_ready,
+              named_struct('us', cast(leaves * 1000 as bigint), 'intake', name, 'place', position) as released_at, name in ('whole', 'unfinished') as holds_whole, leaves is not null or name = 'unfinished' as is_ready,
               leaves is not null and name <> 'whole' as is_released, name = 'filled' and reason is not null as comes_for_filled,
               named_struct('state', case when kind = 'state' then named_struct('threshold_released_us', 4000L, 'left_threshold', cast(null as bigint)) end) as aside
           from values

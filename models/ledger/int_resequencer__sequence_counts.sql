@@ -40,7 +40,7 @@ final as (
                 when kind = 'state' then struct(threshold as position, -aside.state.threshold_released_us as unreleased_us, key_value)
                 when kind = 'claim' and position is not null then struct(position, -came_at.us as unreleased_us, key_value)
                 when kind in ('message', 'fill') and kernel <> 'sessions' and case when holds_whole then is_released else is_ready end
-                    then struct(position, -leaves_at.us as unreleased_us, key_value)
+                    then struct(position, -released_at.us as unreleased_us, key_value)
             end
         ) as top,
         max(greatest(
@@ -71,19 +71,19 @@ final as (
         count(case when verdict = 'pending' and is_ready and not holds_whole then 1 end) as waiting_count,
         max(coalesce(is_new or verdict <> 'pending', false)) as has_changed,
         min(
-            case when case when holds_whole then is_released else is_ready end and position >= last.position then leaves_us end
-        ) as last_left_us,
+            case when case when holds_whole then is_released else is_ready end and position >= last.position then released_us end
+        ) as last_released_us,
         min(case when kind = 'claim' and position >= last.position then came_at.us end) as last_claimed_us,
         max(
             case
                 when kind in ('message', 'fill', 'claim', 'left')
-                    then greatest(came_at.us, aside.removed_at.us, case when is_released then leaves_us end)
+                    then greatest(came_at.us, aside.removed_at.us, case when is_released then released_us end)
             end
         ) as updated_us,
         max(
             case when kind = 'message' and ((is_ready and (is_released or not holds_whole)) or unused_places > 0) then release_position end
         ) as last_place,
-        min(case when verdict = 'pending' and is_in_line and not is_ready then reached_us end) as reached_us,
+        min(case when verdict = 'pending' and is_in_line and not is_ready then gap_seen_us end) as gap_seen_us,
         coalesce(sum(unused_places), 0) as given_up_now,
         min(case when counts then came_at.us end) as first_us,
         max(suspension) as suspension,

@@ -54,7 +54,7 @@ models:
         description: How many of those wait for a heartbeat only, and not for their whole sequence.
       - name: has_changed
         description: Whether anything new has arrived for it, or anything was decided.
-      - name: last_left_us
+      - name: last_released_us
         description: When the first message at or above the last number leaves, in microseconds since 1970. Null if none is ready.
       - name: last_claimed_us
         description: When the last number or a higher one was claimed, in microseconds since 1970. Null if it was not.
@@ -62,7 +62,7 @@ models:
         description: When something last arrived or left, was said not to come, or was dropped, in microseconds since 1970. Null if nothing was.
       - name: last_place
         description: The highest release position given in this batch. Null if none was.
-      - name: reached_us
+      - name: gap_seen_us
         description: Since when the lowest gap has been known, in microseconds since 1970. Null if nothing waits for one.
       - name: suspension
         description: The gap that suspends the sequence, from its first position to the position that waits above it. Null if none does.
@@ -112,7 +112,7 @@ unit_tests:
               ) end as last,
               named_struct('is_last', position = last) as message, kind = 'message' and name <> 'goes_on' as is_new, kind = 'message' as is_eligible,
               verdict, reason, verdict = 'released' or due is not null and due > 100 as is_ready, verdict = 'released' as is_released, verdict = 'pending' as is_in_line,
-              cast(due as bigint) as leaves_us, named_struct('us', cast(due as bigint)) as leaves_at, false as holds_whole, verdict = 'bypass' and reason = 'after_last' as is_given_up, cast(null as string) as ended_by, 0L as stand_ins, 0L as unused_places, cast(place as bigint) as release_position, at as reached_us,
+              cast(due as bigint) as released_us, named_struct('us', cast(due as bigint)) as released_at, false as holds_whole, verdict = 'bypass' and reason = 'after_last' as is_given_up, cast(null as string) as ended_by, 0L as stand_ins, 0L as unused_places, cast(place as bigint) as release_position, at as gap_seen_us,
               case when verdict = 'released' or reason = 'late' then 1 else 0 end as settles, cast(null as {% raw %}{{ row_type('suspension') }}{% endraw %}) as suspension,
               cast(null as {% raw %}{{ row_type('skipped_range') }}{% endraw %}) as skipped, cast(null as bigint) as came_after_all,
               cast(null as struct<range_start: bigint, range_end: bigint, state: string, detected_us: bigint, blocking_us: bigint, is_given_up: boolean>) as gap_below,
@@ -151,7 +151,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        group_key,threshold_before,threshold,left_position,first_ready,lowest_held,highest_received,settled_numbers,pending_count,leaving_count,waiting_count,has_changed,received_count,released_count,duplicate_count,late_count,last_left_us,updated_us,last_place,newest_position
+        group_key,threshold_before,threshold,left_position,first_ready,lowest_held,highest_received,settled_numbers,pending_count,leaving_count,waiting_count,has_changed,received_count,released_count,duplicate_count,late_count,last_released_us,updated_us,last_place,newest_position
         open,,3,3,1,5,5,3,1,0,0,true,5,2,1,1,,6,2,5
         closes,,2,2,1,,2,2,0,0,0,true,2,2,0,0,2,2,2,2
         goes_on,2,3,3,3,,3,1,0,0,0,true,0,1,0,0,,20,3,

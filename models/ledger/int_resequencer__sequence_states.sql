@@ -77,7 +77,7 @@ stated as (
         max(greatest(before.last_position, last_place)) over epochs_up_to_this as last_taken,
         coalesce(max(before.given_up_places) over epochs_up_to_this, 0) + sum(given_up_now) over epochs_up_to_this as given_up_places,
         least(
-            last_left_us,
+            last_released_us,
             last_claimed_us + coalesce(pmod(-last_claimed_us, heartbeat_us), 0),
             case
                 when threshold_before >= last.position and not holds_whole

@@ -80,8 +80,8 @@ unit_tests:
               case when last is not null then named_struct('position', cast(last as bigint), 'known_at', {% raw %}{{ moment_of_timer('cast(known as bigint)') }}{% endraw %}) end as last, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as last_key_value,
               1L as first_ready, cast(null as bigint) as lowest_held, cast(threshold as bigint) as highest_received, cast(null as bigint) as highest_dropped, 7L as first_us, 1L as received_count, 1L as released_count, 0L as duplicate_count,
               0L as late_count, 1L as settled_numbers, 0L as pending_count, case when name = 'whole' then 2L else 0L end as given_up_now, case when name = 'whole' then 1L else 0L end as leaving_count, 0L as waiting_count, true as has_changed,
-              cast(left_us as bigint) as last_left_us, cast(claimed_us as bigint) as last_claimed_us, 9L as updated_us, cast(threshold as bigint) as last_place,
-              cast(null as bigint) as reached_us, cast(null as {% raw %}{{ row_type('suspension') }}{% endraw %}) as suspension, cast(threshold as bigint) as newest_position, case when name = 'ended' then 60L end as ended_us,
+              cast(released_us as bigint) as last_released_us, cast(claimed_us as bigint) as last_claimed_us, 9L as updated_us, cast(threshold as bigint) as last_place,
+              cast(null as bigint) as gap_seen_us, cast(null as {% raw %}{{ row_type('suspension') }}{% endraw %}) as suspension, cast(threshold as bigint) as newest_position, case when name = 'ended' then 60L end as ended_us,
               cast(null as bigint) as highest_counted, cast(null as struct<position: bigint>) as compared_with, cast(null as bigint) as pending_numbers, cast(array() as array<{% raw %}{{ row_type('skipped_range') }}{% endraw %}>) as skipped, cast(null as bigint) as arrived_us, cast(null as bigint) as restarted_us, cast(null as bigint) as given_up_to, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as kept_at, cast(array() as array<{% raw %}{{ row_type('moment') }}{% endraw %}>) as bypassed_at
           from values
               ('open', 'orders', 1, 3, null, null, null, null, null),
@@ -97,7 +97,7 @@ unit_tests:
               ('ended', 'orders', 1, 2, null, null, null, null, null),
               ('delivers', 'delivers', 1, 2, 2, 8, 2, null, null),
               ('undelivered', 'delivers', 1, 2, 2, 8, 2, null, null)
-              as counts (name, order_group, epoch, threshold, last, known, left_us, claimed_us, before)
+              as counts (name, order_group, epoch, threshold, last, known, released_us, claimed_us, before)
     expect:
       format: csv
       rows: |

@@ -9,7 +9,7 @@ with verdicts as (
 final as (
 
     -- One row per key of which only the order is known: the ids of the messages that were ready with it. At the threshold a repeat is
-    -- told by them.
+    -- recognized by them.
     select
         sequence_key,
         group_key,

@@ -3,8 +3,7 @@ version: 2
 models:
   - name: int_resequencer__written
     description: >
-      One row is one row of the ledger. An entry that is a message writes its verdict; a claim or a place that is remembered writes itself; what stands in for
-      missing numbers is written beside the message above them; and the first entry of each sequence writes its state and its skipped ranges.
+      One row is one row of the ledger, of the kind that int_resequencer__row_kinds says.
       The columns are those of the ledger (row ledger); described here are those that depend on the kind of row.
     columns:
       - name: disposition
@@ -27,13 +26,12 @@ models:
         description: A skipped range, in rows of that kind. Null elsewhere.
 
 unit_tests:
-  - name: int_resequencer__written__rows_of_an_entry
+  - name: int_resequencer__written__columns_by_kind
     model: int_resequencer__written
     description: >
-      Clock 100, batch 7. open: the first entry writes its sequence's state (head), a copy of it (state) and a range beside its message; the next one writes two stand-ins for 3 and 4
-      and itself, another one is held. closed: the state and the range of a closed sequence are closed. idle: a state that has not changed has no copy.
-      fails: the raw record is kept. claims: a claim is remembered until its time_to_live has passed, the expired one is not. left: what has left an open session. kept: a failure at 3 keeps it. fills: two numbers that an operator has filled wait to be
-      passed, and a message of the second has come all the same. Stand-ins say what the ruleset has them say.
+      Clock 100, batch 7. open: a message, its sequence's state (head), a copy of it (state) and a range; two stand-ins for 3 and 4, which say what the
+      ruleset has them say; a message that is held. closed: the state and the range of a closed sequence are closed. fails: the raw record is kept, but not
+      of what expired. kept: a failure at 3 keeps it. fills: two numbers that an operator has filled, and a message of the second has come all the same.
     overrides:
       vars:
         resequencer__policies: []
@@ -43,21 +41,21 @@ unit_tests:
         format: sql
         rows: |
           select 7L as number, 100L as clock_us, 50L as previous_clock_us
-      - input: ref('int_resequencer__explained')
+      - input: ref('int_resequencer__row_kinds')
         format: sql
         rows: |
           select
-              kind, 'orders' as order_group, name as group_key, 1L as epoch, name <> 'fails' as is_ordered, is_anchor, cast(position as bigint) as position,
+              kind, 'orders' as order_group, name as group_key, 1L as epoch, name <> 'fails' as is_ordered, cast(position as bigint) as position,
               cast(position as bigint) as sequence_number, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value,
               named_struct('us', 40L, 'ingest', 1L, 'arrived_us', 40L, 'intake', 1L, 'place', 1L) as came_at, cast(null as string) as rejection_outlet, verdict, reason,
               cast(null as string) as detail, cast(null as bigint) as late_by_ms, verdict = 'released' as is_released, verdict = 'released' as is_ready,
               false as holds_whole, verdict = 'pending' and reason <> 'suspended' as is_blocked, 3L as next_number, 2L as pending_count, 0L as waiting_count,
-              case when verdict = 'released' then 60L end as leaves_us,
+              case when verdict = 'released' then 60L end as released_us,
               case when verdict = 'released' then named_struct('us', 60L, 'ingest', 1L, 'arrived_us', 60L, 'intake', 1L, 'place', 1L) end as ready_at,
-              cast(place as bigint) as release_position, 0L as given_up_before, cast(stand_ins as bigint) as stand_ins, case when kind = 'left' then 110L end as session_end_us,
-              cast(null as string) as overflow, kind = 'fill' as is_unpassed_fill, case when reason = 'suspended' then 3L end as kept_by,
-              case when reason = 'suspended' then reason end as kept_reason, case when name = 'fills' then array(8L) end as came_now, name = 'open' or name = 'closed' as has_changed, false as is_descending, 1L as step, 1L as start_number,
-              case when kind = 'claim' then ttl end as ttl_us, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as threshold_value,
+              cast(place as bigint) as release_position, 0L as given_up_before, case when kind = 'left' then 110L end as session_end_us,
+              case when reason = 'suspended' then 3L end as kept_by,
+              case when reason = 'suspended' then reason end as kept_reason, case when name = 'fills' then array(8L) end as came_now,
+              cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as threshold_value,
               cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as last_value,
               named_struct(
                   'claim', named_struct('id', case when kind = 'claim' then 'x' end, 'is_claim', true), 'was_met', false, 'filled_by', case when kind = 'fill' then 'skip' end,
@@ -68,23 +66,31 @@ unit_tests:
                   'message_type', cast(null as string), 'properties', cast(null as map<string, string>), 'body', 'b', 'raw_record', 'r',
                   'rejection_reason', cast(null as string), 'rejection_detail', cast(null as string)
               ) as message,
-              case when is_anchor and name <> 'fails' then from_json(case when name = 'closed' then '{"closed_us": 60}' else '{}' end, '{% raw %}{{ row_type('sequence_state') }}{% endraw %}') end as state,
-              case when is_anchor and name <> 'idle' then array(from_json('{"range_start": 1, "range_end": 2, "state": "skipped"}', '{% raw %}{{ row_type('skipped_range') }}{% endraw %}')) end as ranges
+              case when name <> 'fails' then from_json(case when name = 'closed' then '{"closed_us": 60}' else '{}' end, '{% raw %}{{ row_type('sequence_state') }}{% endraw %}') end as state,
+              case when row_kind = 'gap' then from_json('{"range_start": 1, "range_end": 2, "state": "skipped"}', '{% raw %}{{ row_type('skipped_range') }}{% endraw %}') end as gap,
+              row_kind, back, position - back as stood_in_number, row_kind = 'message' as is_message, row_kind = 'message' and verdict = 'pending' as is_pending,
+              row_kind in ('head', 'state', 'closed') as is_state, row_kind in ('message', 'left', 'claim', 'fill') as has_arrival
           from values
-              ('open', 'message', true, 1, 'released', null, 1, 0, null),
-              ('open', 'message', false, 5, 'released', null, 4, 2, null),
-              ('open', 'message', false, 9, 'pending', 'waiting_for_predecessor', 5, 3, null),
-              ('closed', 'message', true, 2, 'bypass', 'late', null, 0, null),
-              ('idle', 'state', true, 2, null, null, null, 0, null),
-              ('fails', 'message', false, 6, 'failure', 'last_conflict', null, 0, null),
-              ('fails', 'message', false, 7, 'failure', 'expired', null, 0, null),
-              ('claims', 'claim', false, 6, null, null, null, 0, 61),
-              ('claims', 'claim', false, 8, null, null, null, 0, 60),
-              ('left', 'left', false, 6, null, null, null, 0, null),
-              ('kept', 'message', false, 6, 'pending', 'suspended', null, 0, null),
-              ('fills', 'fill', false, 7, null, null, null, 0, null),
-              ('fills', 'fill', false, 8, null, null, null, 0, null)
-              as explained (name, kind, is_anchor, position, verdict, reason, place, stand_ins, ttl)
+              ('open', 'message', 1, 'released', null, 1, 'message', null),
+              ('open', 'message', 1, 'released', null, 1, 'head', null),
+              ('open', 'message', 1, 'released', null, 1, 'state', null),
+              ('open', 'message', 1, 'released', null, 1, 'gap', null),
+              ('open', 'message', 5, 'released', null, 4, 'stand_in', 1L),
+              ('open', 'message', 5, 'released', null, 4, 'stand_in', 2L),
+              ('open', 'message', 5, 'released', null, 4, 'message', null),
+              ('open', 'message', 9, 'pending', 'waiting_for_predecessor', 5, 'message', null),
+              ('closed', 'message', 2, 'bypass', 'late', null, 'message', null),
+              ('closed', 'message', 2, 'bypass', 'late', null, 'closed', null),
+              ('closed', 'message', 2, 'bypass', 'late', null, 'gap', null),
+              ('idle', 'state', 2, null, null, null, 'head', null),
+              ('fails', 'message', 6, 'failure', 'last_conflict', null, 'message', null),
+              ('fails', 'message', 7, 'failure', 'expired', null, 'message', null),
+              ('claims', 'claim', 6, null, null, null, 'claim', null),
+              ('left', 'left', 6, null, null, null, 'left', null),
+              ('kept', 'message', 6, 'pending', 'suspended', null, 'message', null),
+              ('fills', 'fill', 7, null, null, null, 'fill', null),
+              ('fills', 'fill', 8, null, null, null, 'fill', null)
+              as row_kinds (name, kind, position, verdict, reason, place, row_kind, back)
     expect:
       format: csv
       rows: |

@@ -102,7 +102,7 @@ models:
       - {name: attempt, data_type: "struct", description: "An attempt at a delivery, or what else is known of one (row attempt)."}
       - {name: input, data_type: "struct", description: "A delivery or an action as it came, all of it text (row input)."}
       - {name: batch, data_type: "struct", description: "The batch (row batch): number, clock, what it took in, its order groups as JSON; of batch and current."}
-      - {name: body_hash, data_type: bigint, description: "Hash of the body (xxhash64), by which conflicting duplicates are told; only there with resequencer__subscriptions."}
+      - {name: body_hash, data_type: bigint, description: "Hash of the body (xxhash64), by which conflicting duplicates are recognized; only there with resequencer__subscriptions."}
       - {name: batch_id, data_type: bigint, description: "Batch that wrote the row, 1, 2, 3 …; 0 for current."}
       - {name: disposition, data_type: string, description: "What the row is: the table above. First of the two partition columns.", data_tests: [not_null]}
       - {name: batch_group, data_type: bigint, description: "The newest batch of those whose rows lie together (resequencer__tidy_every); 0 for current. The second partition column."}

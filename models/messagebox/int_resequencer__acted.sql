@@ -8,14 +8,16 @@ with wave as (
 
 ),
 
-told as (
+reported as (
 
-    select told.*
-    from {{ ref('int_resequencer__box_inputs') }} as told
-    inner join wave on {{ within_wave('told.at') }}
+    select reported.*
+    from {{ ref('int_resequencer__box_inputs') }} as reported
+    inner join wave on {{ within_wave('reported.at') }}
     where
-        told.fault is null
-        and told.action in ('subscribe', 'unsubscribe', 'ready', 'begin', 'dehydrate', 'break', 'suspend', 'resume', 'complete', 'terminate')
+        reported.fault is null
+        and reported.action in (
+            'subscribe', 'unsubscribe', 'ready', 'begin', 'dehydrate', 'break', 'suspend', 'resume', 'complete', 'terminate'
+        )
 
 ),
 
@@ -45,26 +47,29 @@ final as (
 
     -- Actions of instances: an instance that is not there may be one of a host's own.
     select
-        told.*,
+        reported.*,
         definitions.version,
-        coalesce(named.component, concat('h', told.record.instance_uid)) as component,
-        coalesce(named.instance, concat('h', told.record.instance_uid)) as instance,
-        coalesce(named.founder, {{ box_struct('founder', {'given': 'told.record.instance_uid'}) }}) as founder,
+        coalesce(named.component, concat('h', reported.record.instance_uid)) as component,
+        coalesce(named.instance, concat('h', reported.record.instance_uid)) as instance,
+        coalesce(named.founder, {{ box_struct('founder', {'given': 'reported.record.instance_uid'}) }}) as founder,
         case
-            when told.record.`values` is not null and not coalesce(exists(definitions.correlate, name -> told.record.`values`[name] is null), false)
-                then {{ correlation_of('coalesce(definitions.correlate, map_keys(told.record.`values`))', 'told.record.`values`') }}
+            when
+                reported.record.`values` is not null
+                and not coalesce(exists(definitions.correlate, name -> reported.record.`values`[name] is null), false)
+                then {{ correlation_of('coalesce(definitions.correlate, map_keys(reported.record.`values`))', 'reported.record.`values`') }}
         end as correlation,
         case
-            when told.action = 'subscribe' and definitions.subscription is null then 'unknown_subscription'
-            when told.action = 'subscribe' and definitions.kind <> 'instance' then 'not_applicable'
-            when told.record.`values` is not null and exists(definitions.correlate, name -> told.record.`values`[name] is null) then 'missing_field'
+            when reported.action = 'subscribe' and definitions.subscription is null then 'unknown_subscription'
+            when reported.action = 'subscribe' and definitions.kind <> 'instance' then 'not_applicable'
+            when reported.record.`values` is not null and exists(definitions.correlate, name -> reported.record.`values`[name] is null)
+                then 'missing_field'
         end as problem
-    from told
-    left join named on told.record.instance_uid = named.instance_uid
+    from reported
+    left join named on reported.record.instance_uid = named.instance_uid
     left join definitions
         on
-            told.record.subscription = definitions.subscription
-            and told.at >= definitions.from_place and (definitions.until_place is null or told.at < definitions.until_place)
+            reported.record.subscription = definitions.subscription
+            and reported.at >= definitions.from_place and (definitions.until_place is null or reported.at < definitions.until_place)
 
 )
 

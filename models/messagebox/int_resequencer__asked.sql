@@ -17,11 +17,11 @@ with wave as (
 outcomes as (
 
     select
-        told.*,
-        coalesce(concat('u', told.record.message_uid), concat('i', told.record.message_id)) as message
-    from {{ ref('int_resequencer__box_inputs') }} as told
-    inner join wave on {{ within_wave('told.at') }}
-    where told.fault is null and told.kind = 'delivery'
+        reported.*,
+        coalesce(concat('u', reported.record.message_uid), concat('i', reported.record.message_id)) as message
+    from {{ ref('int_resequencer__box_inputs') }} as reported
+    inner join wave on {{ within_wave('reported.at') }}
+    where reported.fault is null and reported.kind = 'delivery'
 
 ),
 

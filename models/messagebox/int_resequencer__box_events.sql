@@ -69,7 +69,7 @@ messages as (
 
 ),
 
-told as (
+reported as (
 
     select
         component,
@@ -138,7 +138,7 @@ changed as (
 
 touched as (
 
-    select component from told
+    select component from reported
     union
     select component from changed
 
@@ -173,7 +173,7 @@ final as (
         component,
         event,
         false as is_unrouted
-    from told
+    from reported
     union all
     select
         component,

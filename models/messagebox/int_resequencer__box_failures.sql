@@ -75,20 +75,21 @@ asked as (
     select
         named.intake,
         named.place,
-        struct(told.intake, told.place) as input,
-        told.record.action_id,
-        told.at,
+        struct(reported.intake, reported.place) as input,
+        reported.record.action_id,
+        reported.at,
         case
             when
                 standing.rerouted_us is not null
-                or told.at > min(case when told.what = 'terminate' then told.at end) over (partition by named.intake, named.place)
+                or reported.at > min(case when reported.what = 'terminate' then reported.at end)
+                    over (partition by named.intake, named.place)
                 then 'unknown_instance'
-            when told.what <> 'terminate' then 'not_applicable'
+            when reported.what <> 'terminate' then 'not_applicable'
         end as problem
-    from {{ ref('int_resequencer__asked') }} as told
-    inner join named on told.record.instance_uid = named.instance_uid
-    inner join standing on named.intake = standing.intake and named.place = standing.place and standing.moment < told.at
-    where told.kind = 'action' and told.what not in ('subscribe', 'unsubscribe')
+    from {{ ref('int_resequencer__asked') }} as reported
+    inner join named on reported.record.instance_uid = named.instance_uid
+    inner join standing on named.intake = standing.intake and named.place = standing.place and standing.moment < reported.at
+    where reported.kind = 'action' and reported.what not in ('subscribe', 'unsubscribe')
 
 ),
 {% else %}

@@ -5,9 +5,9 @@
     2 while a processor has it, 4 while it is suspended: what the ledger's session is.
 -#}
 {%- if has_ordered() %}
-with heads as (
+with newest_states as (
 
-    select * from {{ ref('int_resequencer__heads') }}
+    select * from {{ ref('int_resequencer__newest_states') }}
     where not is_closed
 
 ),
@@ -26,7 +26,7 @@ sessions as (
             when pending_count > 0 and suspends_us <= clock_us then suspends_us
             else updated_us
         end as changed_us
-    from heads
+    from newest_states
 
 ),
 

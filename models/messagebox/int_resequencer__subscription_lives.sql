@@ -44,15 +44,15 @@ events as (
     inner join wave on {{ within_wave('definitions.at') }}
     union all
     select
-        told.record.subscription,
+        reported.record.subscription,
         struct(
-            told.at, told.action as what, cast(null as bigint) as version, false as is_removed,
-            case told.action when 'start' then 'started' when 'unenlist' then 'unenlisted' else 'stopped' end as wanted,
-            cast(null as boolean) as terminates, told.record.action_id as changed_by, told.intake, told.place
+            reported.at, reported.action as what, cast(null as bigint) as version, false as is_removed,
+            case reported.action when 'start' then 'started' when 'unenlist' then 'unenlisted' else 'stopped' end as wanted,
+            cast(null as boolean) as terminates, reported.record.action_id as changed_by, reported.intake, reported.place
         ) as event
-    from {{ ref('int_resequencer__box_inputs') }} as told
-    inner join wave on {{ within_wave('told.at') }}
-    where told.fault is null and told.action in ('enlist', 'start', 'stop', 'unenlist')
+    from {{ ref('int_resequencer__box_inputs') }} as reported
+    inner join wave on {{ within_wave('reported.at') }}
+    where reported.fault is null and reported.action in ('enlist', 'start', 'stop', 'unenlist')
 
 ),
 

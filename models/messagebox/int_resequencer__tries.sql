@@ -25,14 +25,14 @@ asking as (
 
     -- The action that this batch begins with, if it is one.
     select
-        told.action,
-        told.record,
-        told.at,
-        unix_micros({{ as_utc_timestamp('told.record.from_at') }}) as from_us,
-        unix_micros({{ as_utc_timestamp('told.record.to_at') }}) as to_us
-    from {{ ref('int_resequencer__box_inputs') }} as told
-    inner join wave on told.at = wave.from_place
-    where told.action in ('reroute', 'backfill') and told.fault is null
+        reported.action,
+        reported.record,
+        reported.at,
+        unix_micros({{ as_utc_timestamp('reported.record.from_at') }}) as from_us,
+        unix_micros({{ as_utc_timestamp('reported.record.to_at') }}) as to_us
+    from {{ ref('int_resequencer__box_inputs') }} as reported
+    inner join wave on reported.at = wave.from_place
+    where reported.action in ('reroute', 'backfill') and reported.fault is null
 
 ),
 

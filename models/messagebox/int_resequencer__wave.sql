@@ -2,7 +2,7 @@
 
 {#-
     One batch of the MessageBox: what happens from one place in the order of events to another. A run is one batch, unless messages are to be
-    routed anew (`reroute`, `backfill`): each such action begins a batch, since it asks what stands by then.
+    routed again (`reroute`, `backfill`): each such action begins a batch, since it asks what stands by then.
 -#}
 {%- set run = messagebox_run() %}
 -- computed once

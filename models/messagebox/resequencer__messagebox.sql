@@ -67,12 +67,12 @@ failures as (
 
 ),
 
-told as (
+reported as (
 
-    select told.*
-    from {{ ref('int_resequencer__box_inputs') }} as told
+    select reported.*
+    from {{ ref('int_resequencer__box_inputs') }} as reported
     cross join wave
-    where {{ within_wave('told.at') }}
+    where {{ within_wave('reported.at') }}
 
 ),
 
@@ -268,22 +268,23 @@ statuses as (
 answered as (
 
     select
-        told.*,
+        reported.*,
         case
-            when told.fault is not null then told.fault.reason
-            when told.action = 'reroute' then case when again.tried is null then 'not_applicable' end
-            when told.action = 'backfill' then case coalesce(statuses.status, 'removed') when 'removed' then 'unknown_subscription' when 'unenlisted' then 'not_applicable' end
+            when reported.fault is not null then reported.fault.reason
+            when reported.action = 'reroute' then case when again.tried is null then 'not_applicable' end
+            when reported.action = 'backfill'
+                then case coalesce(statuses.status, 'removed') when 'removed' then 'unknown_subscription' when 'unenlisted' then 'not_applicable' end
             when reports.intake is not null then reports.problem
             else answers.problem
         end as problem
-    from told
-    left join answers on told.intake = answers.intake and told.place = answers.place
-    left join reports on told.intake = reports.intake and told.place = reports.place
-    left join again on told.action = 'reroute'
+    from reported
+    left join answers on reported.intake = answers.intake and reported.place = answers.place
+    left join reports on reported.intake = reports.intake and reported.place = reports.place
+    left join again on reported.action = 'reroute'
     left join statuses
         on
-            told.action = 'backfill' and told.record.subscription = statuses.subscription
-            and told.at >= statuses.from_place and (statuses.until_place is null or told.at < statuses.until_place)
+            reported.action = 'backfill' and reported.record.subscription = statuses.subscription
+            and reported.at >= statuses.from_place and (statuses.until_place is null or reported.at < statuses.until_place)
 
 ),
 

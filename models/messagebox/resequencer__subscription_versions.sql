@@ -11,7 +11,7 @@
 
 {#-
     What the settings have said, as rows: a subscription that is new, or another, or gone, as the next version. It counts from the clock of the
-    run before. A version that no batch has used yet is written anew.
+    run before. A version that no batch has used yet is written again.
 -#}
 {%- set existing = load_relation(this) if execute else none -%}
 {%- set last = newest_messagebox_batch() or {} if execute else {} -%}

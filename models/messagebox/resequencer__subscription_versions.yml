@@ -4,7 +4,7 @@ models:
   - name: resequencer__subscription_versions
     description: >
       What the settings have said of subscriptions, as versions. One row is a subscription that a version added, changed or removed. A
-      version counts from the clock of the run before, and one that no batch has used is written anew. Not rebuilt by --full-refresh, so
+      version counts from the clock of the run before, and one that no batch has used is written again. Not rebuilt by --full-refresh, so
       that history is routed by what was in force then. BizTalk's table Subscription has the newest of it. Built with
       resequencer__subscriptions only.
     data_tests:

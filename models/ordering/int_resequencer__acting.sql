@@ -2,9 +2,9 @@
 
 {#- For the fold of int_resequencer__restarts: what operators do with sequences or with what waits in them, and what ends a silence. -#}
 -- depends_on: {{ ref('int_resequencer__noted') }}
-with turning as (
+with ends_and_resets as (
 
-    select * from {{ ref('int_resequencer__turning') }}
+    select * from {{ ref('int_resequencer__ends_and_resets') }}
 
 ),
 
@@ -21,7 +21,7 @@ actions as (
         sequence_key,
         array({{ event('came_at', 'action', position_of('begins_at')) }}) as events,
         cast(null as array<string>) as failing
-    from turning
+    from ends_and_resets
     union all
     select
         sequence_key,

@@ -28,7 +28,7 @@ unit_tests:
           select
               1L as sequence_key, array('f') as failing,
               array(named_struct('came_at', named_struct('us', 7L, 'ingest', 1L, 'arrived_us', 7L, 'intake', 1L, 'place', 7L), 'action', 'failing', 'subject', 'm')) as events
-      - input: ref('int_resequencer__turning')
+      - input: ref('int_resequencer__ends_and_resets')
         format: sql
         rows: |
           select 1L as sequence_key, 'both' as group_key, 'reset' as action, 7L as begins_at, 1L as step, named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L) as came_at

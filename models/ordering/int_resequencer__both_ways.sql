@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral') }}
 
-{#- Keys of two parts that are ordered one up and the other down: they are ranked anew. -#}
+{#- Keys of two parts that are ordered one up and the other down: they are ranked again. -#}
 -- depends_on: {{ ref('int_resequencer__order_groups') }}
 with entries as (
 

@@ -14,7 +14,7 @@ models:
         description: Its epoch; always 1.
       - name: found
         description: >
-          told, per message of which something is to be said (came_at): when it is ready (ready_at), or why it is bypassed (reason), and how many numbers it settles
+          findings, per message of which something is to be said (came_at): when it is ready (ready_at), or why it is bypassed (reason), and how many numbers it settles
           (settles). by_clock: the ranges of numbers that have been given up by the clock and have not come since.
 
 unit_tests:
@@ -35,7 +35,7 @@ unit_tests:
         rows: |
           select
               1L as sequence_key, name as group_key, 1L as epoch, linked_by, cast(last_position as bigint) as last_position,
-              cast(struct(turn, null, null, array(), array(), array(), null) as {% raw %}{{ row_type('linked') }}{% endraw %}) as before,
+              cast(struct(threshold, null, null, array(), array(), array(), null) as {% raw %}{{ row_type('linked') }}{% endraw %}) as before,
               array_sort(transform(events, one -> struct(
                   case when one like 'bake%' then {% raw %}{{ moment_of_timer("cast(split_part(one, ' ', 2) as bigint)") }}{% endraw %} else
                   named_struct('us', cast(split_part(one, ' ', 2) as bigint), 'ingest', 1L, 'arrived_us', 0L, 'intake', 1L, 'place', cast(split_part(one, ' ', 2) as bigint)) end as at,
@@ -58,7 +58,7 @@ unit_tests:
               ('last', 'span_to', 0L, 3L, array('message 1 4 4 1', 'last 2 0 0 0', 'message 2 1 3 2', 'clock 99 0 0 0')),
               ('points', 'previous', 0L, null, array('message 1 5 - 1', 'message 2 7 5 2', 'message 3 8 7 3', 'message 4 12 11 4', 'message 5 14 - 5', 'clock 99 0 0 0')),
               ('repeats', 'previous', 0L, null, array('message 1 7 5 1', 'message 2 7 5 2', 'clock 99 0 0 0'))
-              as linking (name, linked_by, turn, last_position, events)
+              as linking (name, linked_by, threshold, last_position, events)
     expect:
       format: dict
       rows:

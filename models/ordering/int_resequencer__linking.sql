@@ -53,12 +53,12 @@ gathered as (
             end)
         ) as happening,
         cast(struct(
-            coalesce(max(case when kind = 'state' then position end), try_subtract(any_value(start_position), 1)) as turn,
-            max(case when kind = 'state' then aside.state.threshold_released_us end) as turned_us,
+            coalesce(max(case when kind = 'state' then position end), try_subtract(any_value(start_position), 1)) as threshold,
+            max(case when kind = 'state' then aside.state.threshold_released_us end) as threshold_us,
             null as follows_to,
             array_sort(collect_list(case when in_fold and not is_new then {{ message }} end)) as held,
             collect_list(case when kind = 'range' then skipped end) as ranges,
-            array() as told,
+            array() as findings,
             null as by_clock
         ) as {{ row_type('linked') }}) as before
     from known

@@ -9,8 +9,8 @@
 {%- set columns = [
     'kind', 'kernel', 'sequence_key', 'order_group', 'group_key', 'epoch', 'is_ordered', 'is_new', 'position', 'sequence_number', 'key_value', 'start_position',
     'came_at', 'rejection_outlet', 'rejected_as', 'message', 'aside', 'skipped', 'threshold', 'last',
-    'is_eligible', 'is_first', 'is_first_to_come', 'is_late', 'is_in_line', 'is_at_threshold', 'baked_us', 'reached_us',
-    'below', 'received_below', 'cover', 'ready_at', 'ready_below', 'release_position', 'stand_ins', 'suspension',
+    'is_eligible', 'is_first', 'is_first_to_come', 'is_late', 'is_in_line', 'is_at_threshold', 'baked_us', 'gap_seen_us',
+    'below', 'received_below', 'enclosing_range', 'ready_at', 'ready_below', 'release_position', 'stand_ins', 'suspension',
     'claimed_at', 'is_claimed', 'is_anchor', 'session_end_us',
 ] %}
 

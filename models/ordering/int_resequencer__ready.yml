@@ -38,7 +38,7 @@ unit_tests:
               null as is_ordered, null as is_new, null as position, null as sequence_number, null as key_value, null as start_position, null as came_at,
               null as rejection_outlet, null as rejected_as, null as message, null as aside, null as skipped, null as threshold, null as last,
               null as is_eligible, null as is_first, null as is_first_to_come, null as is_late, true as is_in_line, null as is_at_threshold,
-              null as baked_us, null as reached_us, null as below, null as received_below, null as cover, named_struct('us', 1L) as ready_at,
+              null as baked_us, null as gap_seen_us, null as below, null as received_below, null as enclosing_range, named_struct('us', 1L) as ready_at,
               null as ready_below, 1L as release_position, null as stand_ins, null as suspension, null as claimed_at, null as is_claimed,
               null as is_anchor, null as session_end_us
       - input: ref('int_resequencer__ready_sorted')
@@ -46,8 +46,8 @@ unit_tests:
         rows: |
           select
               null as session_end_us, null as is_anchor, null as is_claimed, null as claimed_at, null as suspension, null as stand_ins,
-              1L as release_position, null as ready_below, named_struct('us', 2L) as ready_at, null as cover, null as received_below, null as below,
-              null as reached_us, null as baked_us, null as is_at_threshold, true as is_in_line, null as is_late, null as is_first_to_come,
+              1L as release_position, null as ready_below, named_struct('us', 2L) as ready_at, null as enclosing_range, null as received_below, null as below,
+              null as gap_seen_us, null as baked_us, null as is_at_threshold, true as is_in_line, null as is_late, null as is_first_to_come,
               null as is_first, null as is_eligible, null as last, null as threshold, null as skipped, null as aside, null as message, null as rejected_as,
               null as rejection_outlet, null as came_at, null as start_position, null as key_value, null as sequence_number, null as position,
               null as is_new, null as is_ordered, 1L as epoch, 'readings' as group_key, 'readings' as order_group, 1L as sequence_key, 'sorted' as kernel,
@@ -60,7 +60,7 @@ unit_tests:
               null as is_new, null as position, null as sequence_number, null as key_value, null as start_position, null as came_at,
               null as rejection_outlet, null as rejected_as, null as message, null as aside, null as skipped, null as threshold, null as last,
               null as is_eligible, null as is_first, null as is_first_to_come, null as is_late, true as is_in_line, null as is_at_threshold,
-              null as baked_us, null as reached_us, null as below, null as received_below, null as cover, named_struct('us', 3L) as ready_at,
+              null as baked_us, null as gap_seen_us, null as below, null as received_below, null as enclosing_range, named_struct('us', 3L) as ready_at,
               null as ready_below, 1L as release_position, null as stand_ins, null as suspension, null as claimed_at, null as is_claimed,
               null as is_anchor, null as session_end_us
       - input: ref('int_resequencer__ready_linked')
@@ -71,7 +71,7 @@ unit_tests:
               null as is_new, null as position, null as sequence_number, null as key_value, null as start_position, null as came_at,
               null as rejection_outlet, null as rejected_as, null as message, null as aside, null as skipped, null as threshold, null as last,
               null as is_eligible, null as is_first, null as is_first_to_come, null as is_late, true as is_in_line, null as is_at_threshold,
-              null as baked_us, null as reached_us, null as below, null as received_below, null as cover, named_struct('us', 4L) as ready_at,
+              null as baked_us, null as gap_seen_us, null as below, null as received_below, null as enclosing_range, named_struct('us', 4L) as ready_at,
               null as ready_below, 1L as release_position, null as stand_ins, null as suspension, null as claimed_at, null as is_claimed,
               null as is_anchor, null as session_end_us
     expect:

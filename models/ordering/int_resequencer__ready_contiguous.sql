@@ -14,7 +14,7 @@ with standing as (
 in_line as (
 
     -- One row per entry, with its place in line and what stands just below it.
-    -- received_below: the highest number below it that came for the first time. cover: the skipped range that it may fall into.
+    -- received_below: the highest number below it that came for the first time. enclosing_range: the skipped range that it may fall into.
     select
         *,
         row_number() over by_number = 1 and is_ordered as is_anchor,
@@ -23,7 +23,7 @@ in_line as (
         last(case when is_in_line then struct(position, kind, case when kind = 'message' then xxhash64(message.body) end as body_hash) end)
             ignore nulls over before_this as below,
         last(case when is_first and coalesce(position > threshold, true) then position end) ignore nulls over before_this as received_below,
-        last(skipped) ignore nulls over before_this as cover
+        last(skipped) ignore nulls over before_this as enclosing_range
     from standing
     window
         by_number as (partition by sequence_key, group_key, epoch, kernel order by position, came_at),

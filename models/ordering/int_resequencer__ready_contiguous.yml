@@ -17,7 +17,7 @@ models:
         description: "What stands in line just below its number: position, kind and the hash of its body (null for a fill). Null if nothing does."
       - name: received_below
         description: The highest number below it that arrived for the first time in this run, above the threshold. Null if there is none.
-      - name: cover
+      - name: enclosing_range
         description: The skipped range of earlier runs that begins at or below it, the nearest one. Null if there is none.
       - name: ready_at
         description: The moment at which it is ready. Null if it is not in line, or if it waits for ever for what is missing below it.
@@ -83,7 +83,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        group_key,position,ready_at,ready_below,release_position,received_below,cover,is_anchor
+        group_key,position,ready_at,ready_below,release_position,received_below,enclosing_range,is_anchor
         head,1,"struct(1, 1, 1, 1, 1)",,1,,,true
         head,2,"struct(5, 1, 5, 1, 5)","struct(1, 1, 1, 1, 1)",2,1,,false
         head,3,"struct(5, 1, 5, 1, 5)","struct(5, 1, 5, 1, 5)",3,2,,false

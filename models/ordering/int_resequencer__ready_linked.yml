@@ -25,7 +25,7 @@ unit_tests:
   - name: int_resequencer__ready_linked__takes_over
     model: int_resequencer__ready_linked
     description: >
-      Times in microseconds, the clock is 20. told: 1 to 2 is ready at 5; 2 is a repeat; 5 to 8 and 7 to 9 wait, the one ready at 30, the other of 1 number more. carried: ready in an earlier run, and then 3.
+      Times in microseconds, the clock is 20. found: 1 to 2 is ready at 5; 2 is a repeat; 5 to 8 and 7 to 9 wait, the one ready at 30, the other of 1 number more. carried: ready in an earlier run, and then 3.
     overrides:
       vars:
         resequencer__policies: []
@@ -38,13 +38,13 @@ unit_tests:
       - input: ref('int_resequencer__linked')
         format: sql
         rows: |
-          select xxhash64(name) as sequence_key, name as group_key, 1L as epoch, named_struct('told', told, 'by_clock', array(named_struct('range_start', 3L, 'range_end', 4L, 'state', 'skipped', 'detected_us', 1L, 'blocking_us', 1L))) as found
+          select xxhash64(name) as sequence_key, name as group_key, 1L as epoch, named_struct('findings', findings, 'by_clock', array(named_struct('range_start', 3L, 'range_end', 4L, 'state', 'skipped', 'detected_us', 1L, 'blocking_us', 1L))) as found
           from (
-              select 'told' as name, array(
+              select 'found' as name, array(
                   named_struct('came_at', named_struct('us', cast(1 as bigint), 'ingest', 1L, 'arrived_us', cast(1 as bigint), 'intake', 1L, 'place', cast(1 as bigint)), 'ready_at', named_struct('us', cast(5 as bigint), 'ingest', 1L, 'arrived_us', cast(5 as bigint), 'intake', 1L, 'place', cast(5 as bigint)), 'reason', cast(null as string), 'settles', 2L, 'was_held', false),
                   named_struct('came_at', named_struct('us', cast(2 as bigint), 'ingest', 1L, 'arrived_us', cast(2 as bigint), 'intake', 1L, 'place', cast(2 as bigint)), 'ready_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'reason', 'duplicate', 'settles', 0L, 'was_held', false),
                   named_struct('came_at', named_struct('us', cast(3 as bigint), 'ingest', 1L, 'arrived_us', cast(3 as bigint), 'intake', 1L, 'place', cast(3 as bigint)), 'ready_at', named_struct('us', cast(30 as bigint), 'ingest', 1L, 'arrived_us', cast(30 as bigint), 'intake', 1L, 'place', cast(30 as bigint)), 'reason', cast(null as string), 'settles', 0L, 'was_held', false)
-              ) as told
+              ) as findings
           ) as found
       - input: ref('int_resequencer__starting')
         format: sql
@@ -58,14 +58,14 @@ unit_tests:
                   'release_position', case when name = 'carried' and at = 1 then 4L end, 'link', named_struct('linked_by', 'span_to', 'first', cast(first as bigint), 'needs', cast(first - 1 as bigint))
               )), '{% raw %}{{ row_type('aside') }}{% endraw %}') as aside
           from values
-              ('told', 2, 1, 1), ('told', 2, 2, 2), ('told', 8, 5, 3), ('told', 9, 7, 4), ('carried', 2, 1, 1), ('carried', 3, 3, 2)
+              ('found', 2, 1, 1), ('found', 2, 2, 2), ('found', 8, 5, 3), ('found', 9, 7, 4), ('carried', 2, 1, 1), ('carried', 3, 3, 2)
               as starting (name, position, first, at)
     expect:
       format: dict
       rows:
-        - {group_key: told, came_at: 'struct(1, 1, 1, 1, 1)', is_in_line: true, is_first: true, is_anchor: true, ready_at: 'struct(5, 1, 5, 1, 5)', release_position: 1}
-        - {group_key: told, came_at: 'struct(2, 1, 2, 1, 2)', is_in_line: false, is_first: false, is_anchor: false, ready_at: null, release_position: 1}
-        - {group_key: told, came_at: 'struct(3, 1, 3, 1, 3)', is_in_line: true, is_first: true, is_anchor: false, ready_at: 'struct(30, 1, 30, 1, 30)', release_position: 2}
-        - {group_key: told, came_at: 'struct(4, 1, 4, 1, 4)', is_in_line: true, is_first: true, is_anchor: false, ready_at: null, release_position: 2}
+        - {group_key: found, came_at: 'struct(1, 1, 1, 1, 1)', is_in_line: true, is_first: true, is_anchor: true, ready_at: 'struct(5, 1, 5, 1, 5)', release_position: 1}
+        - {group_key: found, came_at: 'struct(2, 1, 2, 1, 2)', is_in_line: false, is_first: false, is_anchor: false, ready_at: null, release_position: 1}
+        - {group_key: found, came_at: 'struct(3, 1, 3, 1, 3)', is_in_line: true, is_first: true, is_anchor: false, ready_at: 'struct(30, 1, 30, 1, 30)', release_position: 2}
+        - {group_key: found, came_at: 'struct(4, 1, 4, 1, 4)', is_in_line: true, is_first: true, is_anchor: false, ready_at: null, release_position: 2}
         - {group_key: carried, came_at: 'struct(1, 1, 1, 1, 1)', is_in_line: false, is_first: false, is_anchor: true, ready_at: 'struct(1, 1, 1, 1, 1)', release_position: 4}
         - {group_key: carried, came_at: 'struct(2, 1, 2, 1, 2)', is_in_line: true, is_first: true, is_anchor: false, ready_at: null, release_position: 0}

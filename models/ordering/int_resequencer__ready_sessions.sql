@@ -53,11 +53,11 @@ final as (
         is_first as is_first_to_come,
         false as is_late,
         cast(null as bigint) as baked_us,
-        case when is_reaching then came_at.us end as reached_us,
+        case when is_reaching then came_at.us end as gap_seen_us,
         is_first as is_in_line,
         cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as below,
         cast(null as bigint) as received_below,
-        cast(null as {{ row_type('skipped_range') }}) as cover,
+        cast(null as {{ row_type('skipped_range') }}) as enclosing_range,
         case
             when aside.ready_at is not null then aside.ready_at
             when is_first then {{ moment_of_timer('session_end_us') }}

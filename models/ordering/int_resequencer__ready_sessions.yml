@@ -20,7 +20,7 @@ models:
         description: The same as is_first.
       - name: baked_us
         description: Always null here.
-      - name: reached_us
+      - name: gap_seen_us
         description: When it arrived, in microseconds since 1970. Null if it takes no part.
       - name: ready_at
         description: The moment at which its session ends. Null for repeats.
@@ -32,7 +32,7 @@ models:
         description: Always null here. Numbers are not expected to follow each other.
       - name: received_below
         description: Always null here.
-      - name: cover
+      - name: enclosing_range
         description: Always null here. Nothing is missing in a session.
       - name: ready_below
         description: Always null here.

@@ -78,7 +78,7 @@ final as (
         is_first as is_first_to_come,
         cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as below,
         last(case when is_in_line and not is_claimed then position end) ignore nulls over before_this as received_below,
-        cast(null as {{ row_type('skipped_range') }}) as cover,
+        cast(null as {{ row_type('skipped_range') }}) as enclosing_range,
         cast(null as {{ row_type('moment') }}) as ready_below,
         cast(null as {{ row_type('suspension') }}) as suspension,
         cast(0 as bigint) as stand_ins,

@@ -21,7 +21,7 @@ models:
         description: Whether it can still be released in order.
       - name: baked_us
         description: When the first message at or above its key has baked, in microseconds since 1970. Null if none ever does.
-      - name: reached_us
+      - name: gap_seen_us
         description: When the first message at or above its key arrived, in microseconds since 1970. Null if there is none.
       - name: claimed_at
         description: The moment of the first claim at or above its key. Null if there is none.
@@ -35,7 +35,7 @@ models:
         description: Its place in the order of release, from 1. Only meaningful once it is ready.
       - name: below
         description: Always null here. Nothing is known of neighbours of a key.
-      - name: cover
+      - name: enclosing_range
         description: Always null here. Nothing is missing between keys.
       - name: ready_below
         description: Always null here.
@@ -74,7 +74,7 @@ unit_tests:
                   else {% raw %}{{ moment_of_timer('cast(at + bake as bigint)') }}{% endraw %}
               end as bakes_at,
               cast(null as bigint) as claims_at, cast(null as bigint) as claimed_above_at, moments[0] as above_baked_at, moments[1] as claimed_at, cast(baked as bigint) as baked_us,
-              cast(reached as bigint) as reached_us, case when first_id is not null then named_struct('came_at', moments[2], 'dedupe_id', first_id) end as first_at_key,
+              cast(reached as bigint) as gap_seen_us, case when first_id is not null then named_struct('came_at', moments[2], 'dedupe_id', first_id) end as first_at_key,
               case when earlier is not null then named_struct('position', cast(earlier as bigint), 'dedupe_id', earlier_id) end as earlier,
               case when name = 'threshold' then array('x') end as threshold_ids
           from (
@@ -117,7 +117,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        group_key,kind,position,dedupe_id,is_first,is_late,is_at_threshold,is_in_line,is_claimed,ready_at,release_position,received_below,reached_us
+        group_key,kind,position,dedupe_id,is_first,is_late,is_at_threshold,is_in_line,is_claimed,ready_at,release_position,received_below,gap_seen_us
         bakes,message,3,a,true,false,false,true,false,"struct(10, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)",2,1,0
         bakes,message,5,b,true,false,false,true,false,"struct(12, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)",3,3,2
         bakes,message,1,c,true,false,false,true,false,"struct(10, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)",1,,0

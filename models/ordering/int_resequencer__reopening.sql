@@ -19,9 +19,9 @@ drops as (
 
 ),
 
-turning as (
+ends_and_resets as (
 
-    select * from {{ ref('int_resequencer__turning') }}
+    select * from {{ ref('int_resequencer__ends_and_resets') }}
 
 ),
 
@@ -36,7 +36,7 @@ acted as (
             cast(null as bigint) as announced_last, true as is_refused, true as is_beyond, cast(null as bigint) as to_position,
             cast(null as string) as subject
         )) as events
-    from turning
+    from ends_and_resets
     group by sequence_key, group_key
 
 ),

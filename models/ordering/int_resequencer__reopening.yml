@@ -39,7 +39,7 @@ unit_tests:
         rows: |
           select order_group, 'contiguous' as kernel, order_group = 'reopens' as reopens, 1L as step, 9L as expire_us, 5L as alarm_us, 30L as partial_us
           from values ('reopens'), ('closes') as order_groups (order_group)
-      - input: ref('int_resequencer__turning')
+      - input: ref('int_resequencer__ends_and_resets')
         format: sql
         rows: |
           select 1L as sequence_key, 'acted' as group_key, 'reset' as action, 7L as begins_at, 1L as step, named_struct('us', cast(6 as bigint), 'ingest', 1L, 'arrived_us', cast(6 as bigint), 'intake', 1L, 'place', cast(6 as bigint)) as came_at

@@ -24,7 +24,7 @@ numbered as (
         first_value(
             case
                 when ready.is_in_line and ready.kind = 'message' and order_groups.replaces then struct(
-                    ready.came_at, ready.ready_at, ready.release_position, ready.stand_ins, ready.reached_us,
+                    ready.came_at, ready.ready_at, ready.release_position, ready.stand_ins, ready.gap_seen_us,
                     coalesce(ready.aside.baking_since_us, ready.came_at.us) as baking_since_us
                 )
             end
@@ -79,13 +79,13 @@ final as (
     -- One row per entry. replaced_at: when the next one took its place. baking_since_us: when the first of its number came.
     select
         * except (
-            is_in_line, ready_at, release_position, stand_ins, reached_us, below, standing, takes_place, newest, next_at
+            is_in_line, ready_at, release_position, stand_ins, gap_seen_us, below, standing, takes_place, newest, next_at
         ),
         case when takes_place then came_at = newest.came_at else is_in_line end as is_in_line,
         case when not takes_place then ready_at when came_at = newest.came_at then standing.ready_at end as ready_at,
         case when takes_place then standing.release_position else release_position end as release_position,
         case when not takes_place then stand_ins when came_at = newest.came_at then standing.stand_ins else 0 end as stand_ins,
-        case when takes_place then standing.reached_us else reached_us end as reached_us,
+        case when takes_place then standing.gap_seen_us else gap_seen_us end as gap_seen_us,
         case
             when newest is not null and not takes_place then struct(position, 'message' as kind, newest.body_hash)
             else below

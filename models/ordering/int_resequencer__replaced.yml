@@ -35,7 +35,7 @@ unit_tests:
           select
               'message' as kind, 'contiguous' as kernel, 1L as sequence_key, case when name = 'keeps' then name else 'replaces' end as order_group, name as group_key, 1L as epoch,
               3L as position, named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as came_at, rejected_as, true as is_ordered, rejected_as is null as is_eligible, in_line as is_in_line,
-              case when in_line and ready is not null then named_struct('us', cast(ready as bigint), 'ingest', 1L, 'arrived_us', cast(ready as bigint), 'intake', 1L, 'place', cast(ready as bigint)) end as ready_at, 7L as release_position, case when in_line then 2L else 0L end as stand_ins, cast(at as bigint) as reached_us,
+              case when in_line and ready is not null then named_struct('us', cast(ready as bigint), 'ingest', 1L, 'arrived_us', cast(ready as bigint), 'intake', 1L, 'place', cast(ready as bigint)) end as ready_at, 7L as release_position, case when in_line then 2L else 0L end as stand_ins, cast(at as bigint) as gap_seen_us,
               named_struct('body', name || at) as message, named_struct('state', named_struct('first_us', 1L), 'baking_since_us', cast(since as bigint), 'removed_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %})) as aside,
               case when not in_line then named_struct('position', 3L, 'kind', 'message', 'body_hash', xxhash64('ready2')) end as below
           from values

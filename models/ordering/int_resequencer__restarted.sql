@@ -63,8 +63,8 @@ final as (
                 end"
             ) }}
             when added = 'range' then {{ aside() }}
-            when start_position is null then {{ aside(state=head_that_begins('null', first_number=number_at('opening.begins_at'), threshold=number_at('try_subtract(opening.begins_at, 1)'))) }}
-            else {{ aside(state=head_that_begins(number_at('opening.begins_at'))) }}
+            when start_position is null then {{ aside(state=initial_state('null', first_number=number_at('opening.begins_at'), threshold=number_at('try_subtract(opening.begins_at, 1)'))) }}
+            else {{ aside(state=initial_state(number_at('opening.begins_at'))) }}
         end as aside
     from spread
 

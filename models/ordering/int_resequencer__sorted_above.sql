@@ -29,7 +29,7 @@ final as (
         case when height is not null then min(claims_at) over above end as claimed_above_at,
         min(claims_at) over at_or_above as claimed_at,
         min(bakes_us) over at_or_above as baked_us,
-        min(case when is_reaching then came_at.us end) over at_or_above as reached_us,
+        min(case when is_reaching then came_at.us end) over at_or_above as gap_seen_us,
         min(case when bakes_at is not null then struct(came_at, dedupe_id) end) over at_or_above as first_at_key,
         last(case when is_eligible then struct(position, dedupe_id) end) ignore nulls over before_this as earlier,
         first_value(case when kind = 'state' then aside.state.threshold_ids end) ignore nulls over whole_sequence as threshold_ids

@@ -35,7 +35,7 @@ compared as (
         case when height is not null then min(bakes_at) over above end as above_baked_at,
         case
             when height is not null then min(case when is_reaching then coalesce(aside.baking_since_us, came_at.us) end) over above
-        end as above_us,
+        end as above_came_us,
         last(case when is_eligible then position end) ignore nulls over above as earlier_position,
         last(case when is_eligible and (kind = 'message' or aside.was_met) then position end) ignore nulls over above as earlier_message
     from baking
@@ -52,7 +52,7 @@ judged as (
     -- One row per entry, with whether it is the first of its number, and late:
     -- late(k)  <=>  min{ bakes_j : k_j > k }  <  came(k)
     select
-        * except (bakes_us, bakes_at, above_baked_at, above_us, height, earlier_position, earlier_message),
+        * except (bakes_us, bakes_at, above_baked_at, above_came_us, height, earlier_position, earlier_message),
         is_eligible and earlier_position is distinct from position as is_first,
         is_eligible and kind = 'message' and earlier_message is distinct from position as is_first_to_come,
         is_eligible and coalesce(above_baked_at < came_at, false) and coalesce(position > threshold, true) as is_late,
@@ -60,7 +60,7 @@ judged as (
         {% if bakes_at_arrivals() -%}
         least(above_baked_at, bakes_at) as baked_at,
         {% endif -%}
-        least(above_us, case when is_reaching then coalesce(aside.baking_since_us, came_at.us) end) as reached_us
+        least(above_came_us, case when is_reaching then coalesce(aside.baking_since_us, came_at.us) end) as gap_seen_us
     from compared
 
 ),

@@ -20,7 +20,7 @@ models:
       - name: baked_us
         description: >
           When the first entry at or above it has baked, in microseconds since 1970. Null if nothing at or above it ever bakes.
-      - name: reached_us
+      - name: gap_seen_us
         description: >
           When the first message at or above it arrived that shows that its number exists, in microseconds since 1970. Null if there is none.
 
@@ -79,7 +79,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        group_key,id,is_first,is_first_to_come,is_late,is_in_line,baked_us,reached_us
+        group_key,id,is_first,is_first_to_come,is_late,is_in_line,baked_us,gap_seen_us
         late,five,true,true,false,true,10,0
         late,three_at_9,true,true,false,true,10,0
         late,four_at_10,true,true,true,false,10,0

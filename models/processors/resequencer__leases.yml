@@ -29,7 +29,7 @@ models:
         description: Name of the processor that has the session, or had it last.
       - name: token
         data_type: bigint
-        description: 'Grows each time the session is leased anew (fencing token): microseconds since 1970 of that moment, or one more than the last.'
+        description: 'Grows each time the session is leased again (fencing token): microseconds since 1970 of that moment, or one more than the last.'
         data_tests:
           - not_null
       - name: leased_at

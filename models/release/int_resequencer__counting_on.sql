@@ -22,7 +22,7 @@ counted as (
                 + coalesce(
                     sum(
                         case
-                            when kind = 'message' and is_released and holds_whole and coalesce(leaves_at < aside.ends_at, true)
+                            when kind = 'message' and is_released and holds_whole and coalesce(released_at < aside.ends_at, true)
                                 then 1 + stand_ins
                             when kind = 'message' and is_ready and not holds_whole and aside.ready_at is null then 1 + stand_ins
                         end

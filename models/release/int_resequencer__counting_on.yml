@@ -25,7 +25,7 @@ unit_tests:
         rows: |
           select
               1L as sequence_key, name as group_key, cast(epoch as bigint) as epoch, kind, id, is_ready, is_released, name = 'whole' as holds_whole,
-              cast(stand_ins as bigint) as stand_ins, cast(place as bigint) as release_position, named_struct('us', 9L) as leaves_at,
+              cast(stand_ins as bigint) as stand_ins, cast(place as bigint) as release_position, named_struct('us', 9L) as released_at,
               named_struct(
                   'ends_at', case when id = 'gives_way' then named_struct('us', 8L) end,
                   'state', case when kind = 'state' then named_struct('last_position', 4L) end,

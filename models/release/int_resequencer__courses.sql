@@ -10,7 +10,7 @@ with ends as (
 
 started as (
 
-    -- One row per row of int_resequencer__told. start: the course of its message up to now, or a new one; null: it has not been sent.
+    -- One row per row of int_resequencer__with_reports. start: the course of its message so far, or a new one; null: it is not sent.
     -- asked: the actions on its sequence, but of resumes only those that are about it.
     select
         *,
@@ -36,7 +36,7 @@ started as (
 
 followed as (
 
-    -- One row per row of int_resequencer__told, with the course after all that counts up to the clock.
+    -- One row per row of int_resequencer__with_reports, with the course after all that counts up to the clock.
     select
         * except (course, asked),
         case when start is not null then {{ course('start', 'reports', 'asked', 'number', 'ended_at', 'by_the_clock') }} end as course,

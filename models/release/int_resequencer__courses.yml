@@ -3,7 +3,7 @@ version: 2
 models:
   - name: int_resequencer__courses
     description: >
-      What becomes of messages that are sent. One row is one row of int_resequencer__told.
+      What becomes of messages that are sent. One row is one row of int_resequencer__with_reports.
     columns:
       - name: sequence_key
         description: "Hash of order group and group, by which sequences are kept together."

@@ -11,18 +11,18 @@ with entries as (
 
 final as (
 
-    -- A number that will not come is passed if all before it have been sent. leaves_at stays the moment at which a message was ready: whether
+    -- A number that will not come is passed if all before it have been sent. released_at stays when a message was ready: whether
     -- others came late does not depend on deliveries. given_up_before: places of earlier epochs that nothing has left for.
     select
         * except (
             delivers, sent, ended, is_sent, waits, is_before_end, received_below, received_by_end, is_released, is_ready, is_eligible,
-            leaves_us, rejected_as, left_up_to, tail
+            released_us, rejected_as, left_up_to, tail
         ),
         received_by_end as received_below,
         case when ended.moment = ends_at then left_up_to end as left_up_to,
         case when ended.moment = ends_at then tail end as tail,
         case when not is_given_up then rejected_as end as rejected_as,
-        case when delivers and is_sent then sent.us else leaves_us end as leaves_us,
+        case when delivers and is_sent then sent.us else released_us end as released_us,
         is_ready and not (is_given_up or comes_after_end) as is_ready,
         is_eligible and not comes_after_end as is_eligible,
         case

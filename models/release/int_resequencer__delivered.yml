@@ -9,9 +9,9 @@ models:
         description: Why a message that is ready has not left (awaiting_acknowledgement, suspended, parked). Null if nothing keeps it.
       - name: kept_by
         description: The number that keeps it. Null if nothing does.
-      - name: leaves_at
+      - name: released_at
         description: "The moment at which it leaves: where deliveries are followed, that at which it is sent. Null if that is not known."
-      - name: leaves_us
+      - name: released_us
         description: "The same in microseconds since 1970, rounded up to the heartbeat."
       - name: is_ready
         description: "Whether it is ready at the clock of this run. False of what was given up, or came after the end of its sequence."
@@ -43,7 +43,7 @@ unit_tests:
         format: sql
         rows: |
           select
-              'message' as kind, 3L as position, {% raw %}{{ moment_of_timer('10L') }}{% endraw %} as leaves_at, 10L as leaves_us, true as is_ready, true as is_eligible, true as is_released
+              'message' as kind, 3L as position, {% raw %}{{ moment_of_timer('10L') }}{% endraw %} as released_at, 10L as released_us, true as is_ready, true as is_eligible, true as is_released
       - input: ref('int_resequencer__ended')
         format: sql
         rows: |
@@ -51,7 +51,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        kind,position,kept_reason,kept_by,is_given_up,comes_after_end,ended_by,ended_us,leaves_us,is_ready,is_eligible,is_released
+        kind,position,kept_reason,kept_by,is_given_up,comes_after_end,ended_by,ended_us,released_us,is_ready,is_eligible,is_released
         message,3,,,false,false,,,10,true,true,true
 
   - name: int_resequencer__delivered__when_sent
@@ -78,7 +78,7 @@ unit_tests:
               case when state in ('given_up', 'after') and kind = 'message' then 1 else 0 end as unused_places, state <> 'after' as is_before_end, cast(received as bigint) as received_by_end, 2L as received_below,
               case when name <> 'waits' and name <> 'other' and position < 10 then named_struct('moment', {% raw %}{{ moment_of_timer('40L') }}{% endraw %}, 'ended_by', 'expiration') end as ended,
               {% raw %}{{ moment_of_timer("case when name = 'in_part' then 40L end") }}{% endraw %} as ends_at, 5L as left_up_to, cast(null as {% raw %}{{ row_type('skipped_range') }}{% endraw %}) as tail,
-              case when name = 'dropped' then name end as rejected_as, cast(at as bigint) as leaves_us, at <= 100 as is_ready, true as is_eligible, at <= 100 as is_released,
+              case when name = 'dropped' then name end as rejected_as, cast(at as bigint) as released_us, at <= 100 as is_ready, true as is_eligible, at <= 100 as is_released,
               named_struct('state', named_struct('given_up_places', 0L)) as aside
           from values
               ('waits', 'message', 1, 10, 20, 'sent', null), ('waits', 'message', 2, 30, null, 'waits', 1), ('waits', 'fill', 3, 35, null, '', 2),
@@ -90,7 +90,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        group_key,position,leaves_us,is_released,is_ready,is_eligible,rejected_as,left_up_to,received_below,given_up_before,ended_by,ended_us
+        group_key,position,released_us,is_released,is_ready,is_eligible,rejected_as,left_up_to,received_below,given_up_before,ended_by,ended_us
         waits,1,20,true,true,true,,,,0,,
         waits,2,30,false,true,true,,,1,0,,
         waits,3,35,false,true,true,,,2,0,,

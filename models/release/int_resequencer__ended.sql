@@ -55,7 +55,7 @@ final as (
         and not is_sent and ended is not null and not comes_late as is_given_up,
         int(coalesce(
             kind = 'message'
-            and if(entry.holds_whole, entry.is_released and coalesce(entry.leaves_at < entry.aside.ends_at, true), entry.is_ready)
+            and if(entry.holds_whole, entry.is_released and coalesce(entry.released_at < entry.aside.ends_at, true), entry.is_ready)
             and (is_given_up or (comes_after_end and entry.aside.ready_at is null)), false
         )) * (1 + entry.stand_ins) as unused_places,
         last(case when entry.is_first and coalesce(entry.position > entry.threshold, true) and not comes_after_end then entry.position end)

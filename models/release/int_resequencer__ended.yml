@@ -58,7 +58,7 @@ unit_tests:
                   'kind', kind, 'sequence_key', xxhash64(name), 'order_group', case when name = 'other' then name else 'orders' end, 'group_key', name, 'epoch', 1L, 'stand_ins', 0L,
                   'holds_whole', false, 'aside', named_struct('ends_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'ready_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'state', named_struct('given_up_places', 0L), 'removed_at', case when name = 'dropped' then {% raw %}{{ moment_of_timer('60L') }}{% endraw %} end), 'rejected_as', case when name = 'dropped' then name end,
                   'replaced_at', case when name = 'replaced' then {% raw %}{{ moment_of_timer('50L') }}{% endraw %} end, 'ends_at', case when name = 'in_part' then {% raw %}{{ moment_of_timer('40L') }}{% endraw %} end, 'left_up_to', 5L, 'tail', cast(null as {% raw %}{{ row_type('skipped_range') }}{% endraw %}),
-                  'position', cast(position as bigint), 'came_at', {% raw %}{{ moment_of_timer('cast(came as bigint)') }}{% endraw %}, 'leaves_at', {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %}, 'leaves_us', cast(at as bigint), 'is_ready', at <= 100, 'is_eligible', true, 'is_released', at <= 100,
+                  'position', cast(position as bigint), 'came_at', {% raw %}{{ moment_of_timer('cast(came as bigint)') }}{% endraw %}, 'released_at', {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %}, 'released_us', cast(at as bigint), 'is_ready', at <= 100, 'is_eligible', true, 'is_released', at <= 100,
                   'is_first', true, 'threshold', cast(null as bigint), 'kernel', 'contiguous'
               ) as entry
           from values

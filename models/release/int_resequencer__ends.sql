@@ -99,7 +99,7 @@ ending as (
 
 judged as (
 
-    -- One row per row of int_resequencer__told, with whether its message is sent by the clock, and not after its epoch has ended.
+    -- One row per row of int_resequencer__with_reports, with whether its message is sent by the clock, and not after its epoch has ended.
     select
         *,
         coalesce(

@@ -3,7 +3,7 @@ version: 2
 models:
   - name: int_resequencer__ends
     description: >
-      How epochs end. One row is one row of int_resequencer__told, with how its epoch ends.
+      How epochs end. One row is one row of int_resequencer__with_reports, with how its epoch ends.
     columns:
       - name: sequence_key
         description: "Hash of order group and group, by which sequences are kept together."

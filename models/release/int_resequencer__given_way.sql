@@ -14,7 +14,9 @@ judged as (
     select
         * except (is_released, is_ready),
         coalesce(
-            kind = 'message' and holds_whole and stands and not is_given_up and aside.ends_at is not null and not coalesce(leaves_at < aside.ends_at, false), false
+            kind = 'message' and holds_whole and stands and not is_given_up and aside.ends_at is not null
+            and not coalesce(released_at < aside.ends_at, false),
+            false
         ) as gives_way,
         is_released,
         is_ready

@@ -25,7 +25,7 @@ unit_tests:
         rows: |
           select
               'message' as kind, name as group_key, name <> 'single' as holds_whole, true as stands, false as is_given_up, true as is_released, true as is_ready, cast(null as string) as ended_by, cast(null as bigint) as ended_us,
-              case when at is not null then named_struct('us', cast(at as bigint), 'place', 1L) end as leaves_at,
+              case when at is not null then named_struct('us', cast(at as bigint), 'place', 1L) end as released_at,
               named_struct('ends_at', case when name <> 'stays' then named_struct('us', 5L, 'place', 1L) end) as aside
           from values ('held', 9), ('left', 4), ('waits', null), ('single', 5), ('stays', 9) as delivered (name, at)
     expect:

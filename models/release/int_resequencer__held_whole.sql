@@ -65,13 +65,13 @@ whole as (
 
 final as (
 
-    -- One row per entry. leaves_at: of what is held as a whole, when its sequence leaves; of all else, when it is ready.
+    -- One row per entry. released_at: of what is held as a whole, when its sequence leaves; of all else, when it is ready.
     select
         * except (last_ready_at, whole_at, whole_position, release_position, below, ready_below, held_below),
         case when holds_whole then whole_position else release_position end as release_position,
         case when holds_whole then held_below else below end as below,
         case when holds_whole then whole_at else ready_below end as ready_below,
-        case when not holds_whole then ready_at when ready_at is not null then whole_at end as leaves_at
+        case when not holds_whole then ready_at when ready_at is not null then whole_at end as released_at
     from whole
 
 )
@@ -82,7 +82,7 @@ final as (
     select
         *,
         false as holds_whole,
-        ready_at as leaves_at
+        ready_at as released_at
     from ready
 
 )

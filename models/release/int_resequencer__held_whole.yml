@@ -8,7 +8,7 @@ models:
     columns:
       - name: holds_whole
         description: Whether its sequence leaves as a whole.
-      - name: leaves_at
+      - name: released_at
         description: The moment at which it leaves. Null if it is not ready, or if its sequence is not complete.
       - name: release_position
         description: Its place in the order of release. In a held sequence it counts what leaves together, from the last place of earlier runs on.
@@ -70,7 +70,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        group_key,kind,position,holds_whole,leaves_at,ready_below,release_position
+        group_key,kind,position,holds_whole,released_at,ready_below,release_position
         complete,message,1,true,struct(5),struct(5),1
         complete,message,2,true,struct(5),struct(5),2
         complete,message,3,true,struct(5),struct(5),5

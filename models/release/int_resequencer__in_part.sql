@@ -29,7 +29,7 @@ timed as (
                 min(case when held.kind = 'message' and held.is_ordered then held.came_at.us end) over whole_epoch
             ) + order_groups.after_us
         end as partial_us,
-        min(case when held.holds_whole then held.leaves_at end) over whole_epoch as whole_at
+        min(case when held.holds_whole then held.released_at end) over whole_epoch as whole_at
     from held
     left join order_groups on held.order_group = order_groups.order_group
     window whole_epoch as (partition by held.sequence_key, held.group_key, held.epoch)
@@ -78,10 +78,10 @@ passing as (
 
 received as (
 
-    -- reached_us: what left in part has shown the gaps below it, even where a last number that came later lies below it.
+    -- gap_seen_us: what left in part has shown the gaps below it, even where a last number that came later lies below it.
     select
-        * except (reached_us),
-        least(reached_us, min(case when leaves_in_part and kind = 'message' then came_at.us end) over here_and_above) as reached_us,
+        * except (gap_seen_us),
+        least(gap_seen_us, min(case when leaves_in_part and kind = 'message' then came_at.us end) over here_and_above) as gap_seen_us,
         greatest(max(case when is_first and position <= passed then position end) over whole_epoch, threshold) as received_up_to
     from passing
     window
@@ -95,12 +95,13 @@ final as (
     -- left_up_to and tail (what is missing above the highest that has come) stand once an epoch.
     select
         * except (
-            leaves_in_part, is_behind, passed, place_in_part, received_up_to, is_in_line, is_late, ready_at, leaves_at, ready_below, release_position
+            leaves_in_part, is_behind, passed, place_in_part, received_up_to,
+            is_in_line, is_late, ready_at, released_at, ready_below, release_position
         ),
         is_in_line and not is_behind as is_in_line,
         is_late or coalesce(is_behind and is_first and position <= passed, false) as is_late,
         case when is_behind then null when leaves_in_part then least(ready_at, ends_at) else ready_at end as ready_at,
-        case when is_behind then null when leaves_in_part then ends_at else leaves_at end as leaves_at,
+        case when is_behind then null when leaves_in_part then ends_at else released_at end as released_at,
         case when is_behind then ends_at else ready_below end as ready_below,
         case when leaves_in_part then place_in_part else release_position end as release_position,
         case when is_anchor and ends_at.us <= (select batch.clock_us from {{ ref('int_resequencer__batch') }} as batch) then passed end

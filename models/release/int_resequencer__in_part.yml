@@ -8,7 +8,7 @@ models:
     columns:
       - name: ends_at
         description: The moment at which its epoch ends in part. Null for never.
-      - name: leaves_at
+      - name: released_at
         description: The moment at which it leaves; of what leaves in part, ends_at.
       - name: left_up_to
         description: On one row of each epoch that has ended in part, the highest position that has left or is skipped.
@@ -39,8 +39,8 @@ unit_tests:
           select
               kind, true as is_ordered, 1L as sequence_key, name as group_key, 'parts' as order_group, 1L as epoch, cast(position as bigint) as position, 1L as start_position,
               position = 1 as is_anchor, kind = 'message' as is_first, in_line as is_in_line, false as is_late, true as holds_whole, case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end as came_at,
-              case when ready is not null then {% raw %}{{ moment_of_timer('cast(ready as bigint)') }}{% endraw %} end as ready_at, case when name = 'whole' then {% raw %}{{ moment_of_timer('5L') }}{% endraw %} end as leaves_at,
-              cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as ready_below, 7L as release_position, cast(null as bigint) as threshold, cast(at as bigint) as reached_us,
+              case when ready is not null then {% raw %}{{ moment_of_timer('cast(ready as bigint)') }}{% endraw %} end as ready_at, case when name = 'whole' then {% raw %}{{ moment_of_timer('5L') }}{% endraw %} end as released_at,
+              cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as ready_below, 7L as release_position, cast(null as bigint) as threshold, cast(at as bigint) as gap_seen_us,
               case when name <> 'later' then named_struct('position', case name when 'whole' then 1L else 5L end, 'known_at', named_struct('us', cast(1 as bigint), 'ingest', 1L, 'arrived_us', cast(1 as bigint), 'intake', 1L, 'place', cast(1 as bigint))) end as last,
               named_struct(
                   'ready_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}),
@@ -53,11 +53,11 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {group_key: part, position: 1, reached_us: 1, is_in_line: true, is_late: false, leaves_at: 'struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 1, left_up_to: 5, tail: 'struct(5, 5, "skipped", 1, null)'}
-        - {group_key: part, position: 3, reached_us: 2, is_in_line: true, is_late: false, leaves_at: 'struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 2, left_up_to: null, tail: null}
-        - {group_key: part, position: 2, reached_us: 2, is_in_line: false, is_late: true, leaves_at: null, release_position: 7, left_up_to: null, tail: null}
-        - {group_key: part, position: 4, reached_us: 12, is_in_line: false, is_late: true, leaves_at: null, release_position: 7, left_up_to: null, tail: null}
-        - {group_key: part, position: 6, reached_us: 12, is_in_line: false, is_late: false, leaves_at: null, release_position: 7, left_up_to: null, tail: null}
-        - {group_key: whole, position: 1, reached_us: 5, is_in_line: true, is_late: false, leaves_at: 'struct(5, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 7, left_up_to: null, tail: null}
-        - {group_key: later, position: 1, reached_us: 96, is_in_line: false, is_late: false, leaves_at: null, release_position: 7, left_up_to: null, tail: null}
-        - {group_key: later, position: 2, reached_us: 96, is_in_line: true, is_late: false, leaves_at: 'struct(105, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 5, left_up_to: null, tail: null}
+        - {group_key: part, position: 1, gap_seen_us: 1, is_in_line: true, is_late: false, released_at: 'struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 1, left_up_to: 5, tail: 'struct(5, 5, "skipped", 1, null)'}
+        - {group_key: part, position: 3, gap_seen_us: 2, is_in_line: true, is_late: false, released_at: 'struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 2, left_up_to: null, tail: null}
+        - {group_key: part, position: 2, gap_seen_us: 2, is_in_line: false, is_late: true, released_at: null, release_position: 7, left_up_to: null, tail: null}
+        - {group_key: part, position: 4, gap_seen_us: 12, is_in_line: false, is_late: true, released_at: null, release_position: 7, left_up_to: null, tail: null}
+        - {group_key: part, position: 6, gap_seen_us: 12, is_in_line: false, is_late: false, released_at: null, release_position: 7, left_up_to: null, tail: null}
+        - {group_key: whole, position: 1, gap_seen_us: 5, is_in_line: true, is_late: false, released_at: 'struct(5, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 7, left_up_to: null, tail: null}
+        - {group_key: later, position: 1, gap_seen_us: 96, is_in_line: false, is_late: false, released_at: null, release_position: 7, left_up_to: null, tail: null}
+        - {group_key: later, position: 2, gap_seen_us: 96, is_in_line: true, is_late: false, released_at: 'struct(105, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 5, left_up_to: null, tail: null}

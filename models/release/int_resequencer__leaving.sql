@@ -17,7 +17,7 @@ overtaken as (
     -- One row per entry. What is held above the last number when that becomes known is overtaken by it.
     select
         *,
-        coalesce(position > last.position and not coalesce(leaves_at < last.known_at, false), false) as is_overtaken
+        coalesce(position > last.position and not coalesce(released_at < last.known_at, false), false) as is_overtaken
     from timed
 
 ),
@@ -46,7 +46,7 @@ final as (
     -- One row per entry, with whether it leaves by the clock.
     select
         *,
-        stands and coalesce(leaves_us <= (select batch.clock_us from batch), false) as is_released
+        stands and coalesce(released_us <= (select batch.clock_us from batch), false) as is_released
     from standing
 
 )

@@ -32,7 +32,7 @@ unit_tests:
               name, kind, cast(position as bigint) as position, array_contains(facts, 'ordered') as is_ordered, array_contains(facts, 'in_line') as is_in_line,
               array_contains(facts, 'claimed') as is_claimed, array_contains(facts, 'whole') as holds_whole,
               case when ready is not null then named_struct('us', ready, 'place', place) end as ready_at,
-              case when leaves is not null then named_struct('us', leaves, 'place', place) end as leaves_at, tick as leaves_us,
+              case when leaves is not null then named_struct('us', leaves, 'place', place) end as released_at, tick as released_us,
               case when array_contains(facts, 'ends') then named_struct('position', 3L, 'known_at', named_struct('us', 50, 'place', 1)) end as last,
               named_struct('ready_at', case when array_contains(facts, 'carried') then named_struct('us', ready, 'place', place) end) as aside
           from values

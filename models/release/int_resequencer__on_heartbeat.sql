@@ -20,7 +20,7 @@ final as (
     -- One row per entry, with when it leaves: at a tick where its order group has a heartbeat.
     select
         ready.*,
-        ready.leaves_at.us + coalesce(pmod(-ready.leaves_at.us, order_groups.heartbeat_us), 0) as leaves_us
+        ready.released_at.us + coalesce(pmod(-ready.released_at.us, order_groups.heartbeat_us), 0) as released_us
     from ready
     left join order_groups on ready.order_group = order_groups.order_group
 
@@ -31,7 +31,7 @@ final as (
     -- One row per entry, which leaves as soon as it can.
     select
         *,
-        leaves_at.us as leaves_us
+        released_at.us as released_us
     from ready
 
 )

@@ -3,10 +3,10 @@ version: 2
 models:
   - name: int_resequencer__on_heartbeat
     description: >
-      One row is one entry, with the time at which it leaves: leaves_us = the least multiple of heartbeat since 1970 that is not before leaves_at,
-      or leaves_at itself where there is no heartbeat.
+      One row is one entry, with the time at which it leaves: released_us = the least multiple of heartbeat since 1970 that is not before released_at,
+      or released_at itself where there is no heartbeat.
     columns:
-      - name: leaves_us
+      - name: released_us
         description: When it leaves, in microseconds since 1970. Null if it is not ready.
 
 unit_tests:
@@ -26,14 +26,14 @@ unit_tests:
       - input: ref('int_resequencer__in_part')
         format: sql
         rows: |
-          select order_group, id, case when us is not null then named_struct('us', cast(us as bigint)) end as leaves_at
+          select order_group, id, case when us is not null then named_struct('us', cast(us as bigint)) end as released_at
           from values
               ('ticks', 'between', 11), ('ticks', 'on_tick', 20), ('ticks', 'before_1970', -11), ('ticks', 'not_ready', null), ('flows', 'between', 11)
               as entries (order_group, id, us)
     expect:
       format: csv
       rows: |
-        order_group,id,leaves_us
+        order_group,id,released_us
         ticks,between,20
         ticks,on_tick,20
         ticks,before_1970,-10

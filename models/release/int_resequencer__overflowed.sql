@@ -89,7 +89,8 @@ final as (
     -- One row per entry. What overflows with on_overflow: release is ready at the clock, and leaves then, or at the next tick.
     select
         * except (
-            leaves_at, ready_at, leaves_us, is_ready, is_released, stands, session_size, heartbeat_us, is_held, overflowing, held_so_far, newer_held, together, leaves_up_to, overflows, on_overflow
+            released_at, ready_at, released_us, is_ready, is_released, stands,
+            session_size, heartbeat_us, is_held, overflowing, held_so_far, newer_held, together, leaves_up_to, overflows, on_overflow
         ),
         case
             when not overflows then null
@@ -101,11 +102,13 @@ final as (
             else on_overflow
         end as overflow,
         case when overflows and on_overflow = 'release' then {{ moment_after('(select batch.clock_us from batch)') }} else ready_at end as ready_at,
-        case when overflows and on_overflow = 'release' then {{ moment_after('(select batch.clock_us from batch)') }} else leaves_at end as leaves_at,
+        case
+            when overflows and on_overflow = 'release' then {{ moment_after('(select batch.clock_us from batch)') }} else released_at
+        end as released_at,
         case when overflows and on_overflow = 'release'
             then (select batch.clock_us from batch) + coalesce(pmod(-(select batch.clock_us from batch), heartbeat_us), 0)
-            else leaves_us
-        end as leaves_us,
+            else released_us
+        end as released_us,
         is_ready or (overflows and on_overflow = 'release') as is_ready,
         is_released or (overflows and on_overflow = 'release' and coalesce(pmod(-(select batch.clock_us from batch), heartbeat_us), 0) = 0) as is_released,
         stands and not (overflows and on_overflow = 'bypass') as stands

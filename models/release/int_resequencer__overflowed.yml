@@ -12,9 +12,9 @@ models:
         description: release or bypass, if it does not stay for want of room. Null if there is room, or no session_size.
       - name: ready_at
         description: The moment at which it is ready. If it leaves for want of room, the clock of this run, after all that arrives then.
-      - name: leaves_at
+      - name: released_at
         description: The moment at which it leaves, likewise.
-      - name: leaves_us
+      - name: released_us
         description: When it leaves, in microseconds since 1970, a heartbeat included.
       - name: is_ready
         description: Whether it is ready at the clock of this run.
@@ -54,11 +54,11 @@ unit_tests:
               'message' as kind, case name when 'equal' then 'sorted' else 'contiguous' end as kernel, 1L as sequence_key, name as group_key, name as order_group,
               1L as epoch, cast(position as bigint) as position, true as is_in_line, is_new, true as stands, is_ready, is_ready as is_released,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as came_at,
-              cast(null as bigint) as session_end_us, cast(case when is_ready then at end as bigint) as leaves_us, named_struct('ruleset', 'r') as message,
+              cast(null as bigint) as session_end_us, cast(case when is_ready then at end as bigint) as released_us, named_struct('ruleset', 'r') as message,
               case when is_ready then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end
                   as ready_at,
               case when is_ready then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end
-                  as leaves_at
+                  as released_at
           from values
               ('releases', 1, 1, true, true),
               ('releases', 3, 2, true, false),
@@ -81,7 +81,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        group_key,position,overflow,ready_at,leaves_us,is_ready,is_released,stands
+        group_key,position,overflow,ready_at,released_us,is_ready,is_released,stands
         releases,1,,"struct(1, 1, 1, 1, 1)",1,true,true,true
         releases,3,release,"struct(100, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807)",100,true,true,true
         releases,5,release,"struct(100, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807)",100,true,true,true

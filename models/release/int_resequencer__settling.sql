@@ -5,9 +5,9 @@
     one running maximum. What cannot be known before it is known when a message was sent (is_holding: failures that are tried again
     later, or that operators decide about; without acknowledgements all failures) is left out here, and comes from int_resequencer__sent.
 -#}
-with told as (
+with with_reports as (
 
-    select * from {{ ref('int_resequencer__told') }}
+    select * from {{ ref('int_resequencer__with_reports') }}
 
 ),
 
@@ -21,12 +21,12 @@ silent as (
 
     -- With when its sequence had been silent for too long.
     select
-        told.*,
+        with_reports.*,
         silences.last_activity_us,
         silences.expires_us,
         silences.silences
-    from told
-    left join silences on told.sequence_key = silences.sequence_key
+    from with_reports
+    left join silences on with_reports.sequence_key = silences.sequence_key
 
 ),
 

@@ -3,7 +3,7 @@ version: 2
 models:
   - name: int_resequencer__settling
     description: >
-      When messages are sent at the earliest. One row is one row of int_resequencer__told: sent(k) = max( ready(k), max{
+      When messages are sent at the earliest. One row is one row of int_resequencer__with_reports: sent(k) = max( ready(k), max{
       settle(j) : j < k } ) where deliveries are acknowledged, ready(k) elsewhere.
     columns:
       - name: sequence_key
@@ -38,7 +38,7 @@ unit_tests:
         format: sql
         rows: |
           select xxhash64('silent') as sequence_key, 18L as last_activity_us, 33L as expires_us, array(15L) as silences
-      - input: ref('int_resequencer__told')
+      - input: ref('int_resequencer__with_reports')
         format: sql
         rows: |
           select
@@ -72,7 +72,7 @@ unit_tests:
               ('silent', 2, 20, 18, array('delivered 25')),
               ('ended', 1, 10, 1, array()),
               ('ended', 2, 20, 18, array('delivered 25'))
-              as told (name, release_position, passes, came, reports)
+              as with_reports (name, release_position, passes, came, reports)
     expect:
       format: dict
       rows:

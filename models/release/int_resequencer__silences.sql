@@ -4,7 +4,7 @@
     When sequences have been silent for too long (expire_after): no arrival, outcome or action, no failure that is unsettled as the silence
     begins, and no gap that suspends the sequence as it ends. Of deliveries it goes by what is reported, and not by what became of that.
 -#}
--- depends_on: {{ ref('int_resequencer__batch') }}, {{ ref('int_resequencer__told') }}
+-- depends_on: {{ ref('int_resequencer__batch') }}, {{ ref('int_resequencer__with_reports') }}
 {% if has_mode('expire_us') %}
 with batch as (
 
@@ -23,13 +23,13 @@ heard as (
             when
                 kind = 'message' and (entry.is_in_line or entry.aside.removed_at is not null)
                 and coalesce(entry.position <= entry.last.position, true)
-                then if(entry.is_in_line, entry.reached_us, entry.came_at.us) + suspends_us
+                then if(entry.is_in_line, entry.gap_seen_us, entry.came_at.us) + suspends_us
         end as suspended_us,
         least(
             coalesce(entry.ready_at.us, entry.aside.removed_at.us, 9223372036854775807),
             min(case when entry.is_ordered then entry.came_at.us end) over later_epochs
         ) as resumed_us
-    from {{ ref('int_resequencer__told') }}
+    from {{ ref('int_resequencer__with_reports') }}
     window later_epochs as (partition by sequence_key order by epoch desc range between unbounded preceding and 1 preceding)
 
 ),

@@ -31,7 +31,7 @@ unit_tests:
         format: sql
         rows: |
           select 100L as clock_us, 6L as previous, 20L as previous_clock_us
-      - input: ref('int_resequencer__told')
+      - input: ref('int_resequencer__with_reports')
         format: sql
         rows: |
           select
@@ -50,7 +50,7 @@ unit_tests:
               ) as {% raw %}{{ row_type('report') }}{% endraw %})) as actions,
               named_struct(
                   'came_at', {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %}, 'is_new', at > 20, 'is_ordered', true, 'stands', true, 'rejected_as', case when at = 58 then 'duplicate' end,
-                  'position', 3L, 'last', named_struct('position', 3L), 'is_in_line', true, 'reached_us', cast(at as bigint),
+                  'position', 3L, 'last', named_struct('position', 3L), 'is_in_line', true, 'gap_seen_us', cast(at as bigint),
                   'ready_at', case when name = 'come' then {% raw %}{{ moment_of_timer('70L') }}{% endraw %} end,
                   'aside', named_struct('removed_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'ready_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'state', named_struct('gate', named_struct('last_activity_us', case when kind = 'state' then 80L end)))
               ) as entry
@@ -71,7 +71,7 @@ unit_tests:
               ('come', 'message', 50, array(), array()),
               ('come', 'message', 70, array(), array()),
               ('too_late', 'message', 50, array(), array())
-              as told (name, kind, at, news, actions)
+              as with_reports (name, kind, at, news, actions)
     expect:
       format: dict
       rows:

@@ -23,8 +23,8 @@ facts as (
     -- come since.
     select
         *,
-        kernel = 'contiguous' and is_eligible and position <= threshold and position <= cover.range_end
-        and (cover.state = 'forgotten' or is_first_to_come) as was_skipped,
+        kernel = 'contiguous' and is_eligible and position <= threshold and position <= enclosing_range.range_end
+        and (enclosing_range.state = 'forgotten' or is_first_to_come) as was_skipped,
         coalesce(is_first_to_come and below.position = position and below.kind = 'fill', false) as comes_for_filled,
         kernel = 'contiguous' and below.position = position and below.body_hash <> xxhash64(message.body)
         and (ready_below is null or ready_below > came_at) as is_conflicting,
@@ -89,8 +89,8 @@ final as (
 
     select /*+ repartition({{ partitions_of_batch() }}, sequence_key) */
         kind, kernel, sequence_key, order_group, group_key, epoch, is_ordered, is_anchor, is_new, position, sequence_number, key_value,
-        start_position, came_at, rejection_outlet, message, aside, skipped, threshold, last, is_eligible, is_in_line, reached_us, ready_at,
-        leaves_at, leaves_us, holds_whole, kept_by, kept_reason, release_position, stand_ins, suspension, session_end_us, is_ready,
+        start_position, came_at, rejection_outlet, message, aside, skipped, threshold, last, is_eligible, is_in_line, gap_seen_us, ready_at,
+        released_at, released_us, holds_whole, kept_by, kept_reason, release_position, stand_ins, suspension, session_end_us, is_ready,
         is_given_up, given_up_before, unused_places,
         replaced_at, baking_since_us, left_up_to, ended_by, ended_us, comes_for_filled, overflow, verdict, reason,
         is_released and (kind = 'fill' or verdict = 'released') as is_released,
@@ -99,11 +99,11 @@ final as (
             when kind <> 'message' then 0
             when kernel = 'linked' then coalesce(aside.link.settles, 0)
             when comes_for_filled or verdict = 'released' or is_given_up then 1
-            when was_skipped and cover.state not in ('unasked', 'forgotten') then 1
+            when was_skipped and enclosing_range.state not in ('unasked', 'forgotten') then 1
             when is_new_number and is_late and (start_position is not null or threshold is not null or below is not null) then 1
             else 0
         end as settles,
-        case when (was_skipped and cover.state <> 'forgotten') or comes_for_filled then position end as came_after_all,
+        case when (was_skipped and enclosing_range.state <> 'forgotten') or comes_for_filled then position end as came_after_all,
         case
             when tail is not null then tail
             when kind = 'fill' and is_in_line and is_eligible and not aside.was_met then named_struct(
@@ -117,7 +117,7 @@ final as (
                     'range_start', coalesce(received_below + 1, threshold + 1, start_position, -9223372036854775808),
                     'range_end', position - 1,
                     'state', case when start_position is null and threshold is null and below is null then 'unasked' end,
-                    'detected_us', reached_us,
+                    'detected_us', gap_seen_us,
                     'blocking_us', ready_below.us,
                     'is_given_up', is_given_up
                 )

@@ -1,6 +1,6 @@
-with heads as (
+with newest_states as (
 
-    select * from {{ ref('int_resequencer__heads') }}
+    select * from {{ ref('int_resequencer__newest_states') }}
 
 ),
 
@@ -22,7 +22,7 @@ final as (
         end as status,
         timestamp_micros(greatest(updated_us, unconfirmed_us)) as updated_at,
         epoch
-    from heads
+    from newest_states
     where is_newest_epoch
 
 )

@@ -1,6 +1,6 @@
-with heads as (
+with newest_states as (
 
-    select * from {{ ref('int_resequencer__heads') }}
+    select * from {{ ref('int_resequencer__newest_states') }}
 
 ),
 
@@ -13,7 +13,7 @@ final as (
         {{ closed_by() }} as closed_by,
         {{ as_published('last_number') }} as last_number,
         epoch
-    from heads
+    from newest_states
     where is_closed
 
 )

@@ -1,6 +1,6 @@
-with heads as (
+with newest_states as (
 
-    select * from {{ ref('int_resequencer__heads') }}
+    select * from {{ ref('int_resequencer__newest_states') }}
 
 ),
 
@@ -11,7 +11,7 @@ ranges as (
         *,
         coalesce(first_number, lowest_held) as lowest,
         greatest(coalesce(last_number, highest_received), threshold) as highest
-    from heads
+    from newest_states
 
 ),
 

@@ -1,6 +1,6 @@
-with heads as (
+with newest_states as (
 
-    select * from {{ ref('int_resequencer__heads') }}
+    select * from {{ ref('int_resequencer__newest_states') }}
 
 ),
 
@@ -10,7 +10,7 @@ final as (
         ruleset,
         sequence_id,
         {{ session_columns() }}
-    from heads
+    from newest_states
 
 )
 

@@ -6,7 +6,7 @@
         full_refresh=false,
         enabled=var('resequencer__arrivals_relation', none) is none or var('resequencer__arrivals_cursor_by', none) is not none,
         post_hook=[
-            "{{ tell_of_ingest() }}", "{{ compile_again() }}", "{{ forget_landing_tables() }}", "{{ tidy_arrivals(committed_ingest()) }}",
+            "{{ log_ingest() }}", "{{ compile_again() }}", "{{ forget_landing_tables() }}", "{{ tidy_arrivals(committed_ingest()) }}",
         ],
         tblproperties={
             'delta.dataSkippingStatsColumns': 'intake',

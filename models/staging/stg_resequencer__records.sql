@@ -281,7 +281,7 @@ final as (
             when _is_file
                 then concat(
                     'the file cannot be read to its end: it is truncated or corrupt,',
-                    '{{ of_columns }} or its name is none that Spark can open'
+                    '{{ of_columns }} or Spark cannot open a file of its name'
                 )
             when not is_decoded and not is_valid_utf8(_raw) then 'the record is no UTF-8 text'
             when not is_decoded then 'the record cannot be read as {{ read_as }}'

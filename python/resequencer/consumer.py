@@ -106,13 +106,13 @@ class Consumer:
 
     def _parsed(self, line: str) -> Answer:
         try:
-            told = json.loads(line)
+            answer = json.loads(line)
         except ValueError:
-            told = None
-        detail = told.get("detail") if isinstance(told, dict) else None
+            answer = None
+        detail = answer.get("detail") if isinstance(answer, dict) else None
         if (
-            not isinstance(told, dict)
-            or told.get("outcome") not in OUTCOMES
+            not isinstance(answer, dict)
+            or answer.get("outcome") not in OUTCOMES
             or not isinstance(detail, str | None)
         ):
             raise ProcessorError(
@@ -120,4 +120,4 @@ class Consumer:
                 'An answer is one line: {"outcome": "delivered"} or {"outcome": "failed", "detail": "why"}.\n'
                 "What else it has to say belongs on its standard error."
             )
-        return Answer(told["outcome"], detail)
+        return Answer(answer["outcome"], detail)

@@ -242,7 +242,7 @@ def follow(follower: Follower, every: float) -> None:
             say(f"failed ({failures} in a row), and nothing is lost: the next try in {seconds:g} s")
         time.sleep(wait_after(failures, every))
         if failures and not spark_answers():
-            say("Spark has ended: starting anew")
+            say("Spark has ended: starting again")
             # As the same process, so that whoever watches over it sees none end.
             os.execv(sys.executable, [sys.executable, "-m", "resequencer.follow", *sys.argv[1:]])
 

@@ -13,7 +13,7 @@ from typing import Generic, TypeVar
 T = TypeVar("T")
 
 LINE = """
-with told as (
+with outcomes as (
     -- One row per attempt whose outcome somebody has reported.
     select ruleset, sequence_id, message_id, release_position, attempt, min(outcome) as outcome
     from {outcomes}
@@ -24,9 +24,9 @@ line as (
     -- One row per message that is to be delivered, or that others wait for.
     select
         handover.* except (outcome),
-        coalesce(handover.outcome, told.outcome) as outcome
+        coalesce(handover.outcome, outcomes.outcome) as outcome
     from {handover} as handover
-    left join told using (ruleset, sequence_id, message_id, release_position, attempt)
+    left join outcomes using (ruleset, sequence_id, message_id, release_position, attempt)
     where handover.attempt is not null or handover.is_failed
 ),
 

@@ -10,7 +10,7 @@ from resequencer.advice.history import SIGNIFICANT_BITS
 from resequencer.slices import longest_slice
 
 FEWEST_SLICES = 60
-"""Slices are as long as leaves so many: drift is told from 40 on, and the backtest needs some of its own."""
+"""Slices are as long as leaves so many: drift shows from 40 on, and the backtest needs some of its own."""
 
 _LARGEST_NUMBER = 2**63 - 1
 _PERCENTILES = (50, 90, 95, 99)

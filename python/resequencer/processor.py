@@ -324,7 +324,7 @@ class Processor:
             ProcessorError: there is no such outcome.
         """
         if outcome not in OUTCOMES:
-            raise ProcessorError(f"There is no outcome {outcome!r}. It may be: {' or '.join(OUTCOMES)}.")
+            raise ProcessorError(f"There is no outcome {outcome!r}. Expected: {' or '.join(OUTCOMES)}.")
         if not self.holds(message):
             raise LeaseLostError([message.session])
         if given := self._given.pop(_attempt(message), None):
@@ -336,7 +336,7 @@ class Processor:
             detail = f"{detail} ({REDELIVERED})" if detail else REDELIVERED
         if self._in_doubt.get(message.session, 0) <= message.release_position:
             self._in_doubt.pop(message.session, None)
-        # In the order of the reports, also where the clock was told anew in between.
+        # In the order of the reports, also where the clock was set again in between.
         self._reported_us = max(self._reported_us + 1, self._about_now()[0])
         self._unwritten.append(
             Delivery(

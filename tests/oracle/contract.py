@@ -148,7 +148,7 @@ class Ruleset:
             and (self.order == "descending" or self.step != 1 or self.wrap_at is not None),
             "session_timeout and bake_time are two modes": self.session_timeout_us is not None
             and self.bake_time_us is not None,
-            "what begins anew is told from one epoch to the next by last numbers alone": self.reopen
+            "what begins again is told from one epoch to the next by last numbers alone": self.reopen
             and (
                 self.session_timeout_us is not None
                 or self.heartbeat_us is not None
@@ -319,7 +319,7 @@ class Snapshot:
     which each was ordered: its key, or where a counter that wraps had got to; None for what was not ordered.
     ``highest_received`` is the highest number that was judged, whatever came of it; failures, before-start and claimed
     ones are not.
-    Where sequences begin anew (``reopen``), ``epochs`` says which epoch each message belongs to, and ``earlier`` has what is
+    Where sequences begin again (``reopen``), ``epochs`` says which epoch each message belongs to, and ``earlier`` has what is
     published about all epochs but the newest.
     """
 

@@ -21,7 +21,7 @@ MODELS = [
     "release/int_resequencer__leaving",
     "release/int_resequencer__overflowed",
     "release/int_resequencer__counting_on",
-    "release/int_resequencer__told",
+    "release/int_resequencer__with_reports",
     "release/int_resequencer__silences",
     "release/int_resequencer__settling",
     "release/int_resequencer__sent",

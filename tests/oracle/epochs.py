@@ -1,4 +1,4 @@
-"""``reopen``: a sequence that begins anew once it has closed."""
+"""``reopen``: a sequence that begins again once it has closed."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace

@@ -338,7 +338,7 @@ class NumberedBuffer(BakingBuffer):
     def is_suspended(self, clock_us: int) -> bool:
         """A gap has baked that ``on_gap`` leaves to be decided: something above it has been held for the bake time.
 
-        Until what is missing has come: the gap after that bakes anew.
+        Until what is missing has come: the gap after that bakes again.
         """
         undecided = self.ruleset.on_gap == "suspend" or self.is_left_to_be_decided
         bake_time_us = self.ruleset.bake_time_us

@@ -5,7 +5,7 @@ and, for ``key_type: sequence``, a next expected number. The closed form of DESI
 here: ``closed_form.py`` has it, and tests compare the two. How a mode decides is in one class each: ``numbered.py``
 (numbers that follow each other, every ``on_gap``, ``hold``), ``baking.py`` (keys of which only the order is known,
 claims), ``sessions.py``, ``fifo.py`` (no keys at all). What all share (last numbers, room, heartbeat, what is published)
-is in ``buffer.py``, keys that count down or wrap in ``numbering.py``, sequences that begin anew in ``epochs.py`` (once they
+is in ``buffer.py``, keys that count down or wrap in ``numbering.py``, sequences that begin again in ``epochs.py`` (once they
 have closed) and ``restarts.py`` (as their senders do), the types in ``contract.py``.
 
 Not covered: routing and decoding (``undecodable``, missing keys, messages no ruleset matches), acknowledgements,

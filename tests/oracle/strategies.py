@@ -278,7 +278,7 @@ def ticking(base: st.SearchStrategy[Ruleset]) -> st.SearchStrategy[Ruleset]:
 
 
 def reopening_rulesets(gaps: st.SearchStrategy[Ruleset] | None = None) -> st.SearchStrategy[Ruleset]:
-    """Sequences that begin anew: of numbers that follow each other, one by one or as a whole, and of other keys."""
+    """Sequences that begin again: of numbers that follow each other, one by one or as a whole, and of other keys."""
     if gaps is not None:
         return gaps.filter(may_reopen).map(lambda ruleset: replace(ruleset, reopen=True))
     gaps = gap_rulesets().filter(may_reopen)
@@ -416,7 +416,7 @@ def mode_rulesets() -> st.SearchStrategy[Ruleset]:
 
 def keys(ruleset: Ruleset) -> st.SearchStrategy[int]:
     """Mostly a few numbers near the start, on the grid and off it; now and then an extreme of bigint."""
-    # What is to leave as a whole has to be whole now and then, and what begins anew to end.
+    # What is to leave as a whole has to be whole now and then, and what begins again to end.
     places = st.integers(-2, 9) if ruleset.hold is None and not ruleset.reopen else st.integers(-1, 4)
     if ruleset.compares:
         # Two streams that follow each other, now and then.
@@ -494,7 +494,7 @@ def claims(draw: st.DrawFn, ruleset: Ruleset) -> Claim:
 
 
 def last_flags(ruleset: Ruleset) -> st.SearchStrategy[bool]:
-    """Whether messages say which is the last; where nothing leaves or begins anew without, they do."""
+    """Whether messages say which is the last; where nothing leaves or begins again without, they do."""
     return st.booleans() if ruleset.hold is None and not ruleset.reopen else st.just(True)
 
 

@@ -311,7 +311,7 @@ class Runs:
             .selectExpr(
                 "sequence_key", "order_group", "group_key", "1L as epoch", "kind", "true as is_ordered", "is_new", "position", "came_at", "message",
                 "case when kind <> 'state' then position end as sequence_number", "threshold", "last", "kind <> 'state' as is_eligible", "is_in_line",
-                "'contiguous' as kernel", "cast(null as bigint) as received_below", "is_in_line or ready_before is not null as is_first", "case when is_in_line then came_at.us end as reached_us", "ready_at", "release_position", "0L as stand_ins", "false as is_claimed", "cast(null as string) as rejected_as",
+                "'contiguous' as kernel", "cast(null as bigint) as received_below", "is_in_line or ready_before is not null as is_first", "case when is_in_line then came_at.us end as gap_seen_us", "ready_at", "release_position", "0L as stand_ins", "false as is_claimed", "cast(null as string) as rejected_as",
                 "struct(case when kind = 'state' then struct(delivery_state as gate, 0L as given_up_places) end as state, ready_before as ready_at,"
                 f" cast(null as {MOMENT}) as removed_at, cast(null as bigint) as baking_since_us) as aside",
             )
@@ -415,7 +415,7 @@ class Runs:
                 by = "after_last" if row["ended_by"] == "completion" else "expired"
                 self.facts[name][by].append(message_id)
             elif row["is_released"]:
-                self.facts[name]["sent"].append((message_id, row["leaves_us"]))
+                self.facts[name]["sent"].append((message_id, row["released_us"]))
             elif row["stands"]:
                 self.waiting[name].append((message_id, row["kept_reason"]))
             if row["is_given_up"] or row["is_released"]:

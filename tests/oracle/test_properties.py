@@ -35,7 +35,7 @@ MODES = st.one_of(mode_rulesets(), mode_rulesets(), reopening_rulesets())
 
 
 def followed_rulesets() -> st.SearchStrategy[Ruleset]:
-    """All whose verdicts do not depend on when runs are, also of sequences that begin anew."""
+    """All whose verdicts do not depend on when runs are, also of sequences that begin again."""
     return st.one_of(
         mode_rulesets(),
         mode_rulesets(),
@@ -157,7 +157,7 @@ def test_released_in_order_and_once(case: Case) -> None:
 @settings(max_examples=EXAMPLES, deadline=None)
 @given(cases(reopening_rulesets()))
 def test_each_epoch_is_as_if_it_stood_alone(case: Case) -> None:
-    """``reopen``: the messages of an epoch, alone and never begun anew, get the same verdicts, and close it before the next."""
+    """``reopen``: the messages of an epoch, alone and never begun again, get the same verdicts, and close it before the next."""
     result = simulate(case.ruleset, case.runs)
     closings = [snapshot.closed_at_us for snapshot in result.final.earlier]
     before = 0

@@ -1011,7 +1011,7 @@ def test_a_run_may_stop_for_want_of_room() -> None:
         one_run(ruleset, arrival(9, 1), arrival(5, 2), arrival(7, 3))
 
 
-# -- sequences that begin anew (IBM's Resequence node: a group id used again; DESIGN 4.3, reopen)
+# -- sequences that begin again (IBM's Resequence node: a group id used again; DESIGN 4.3, reopen)
 
 
 def test_what_comes_after_the_end_begins_the_sequence_anew() -> None:

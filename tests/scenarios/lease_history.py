@@ -35,7 +35,7 @@ def versions(folder: Path) -> list[Version]:
 
 
 def turns(history: list[Version]) -> list[Turn]:
-    """Every time a session was leased anew; whatever else changes must be a renewal or a lease given back."""
+    """Every time a session was leased again; whatever else changes must be a renewal or a lease given back."""
     found = []
     for before, after in pairwise(history):
         assert not before.keys() - after.keys()

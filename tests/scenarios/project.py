@@ -131,7 +131,7 @@ class Project:
         return {"landing": landing, **self.variables, **variables}
 
     def _is_parsed_with(self, settings: dict[str, Any]) -> bool:
-        """dbt parses anew whenever a variable differs, though nothing that is parsed asks for the clock."""
+        """dbt parses again whenever a variable differs, though nothing that is parsed asks for the clock."""
         return self.manifest is not None and without_clock(settings) == self.parsed_with
 
     def _dbt(

@@ -44,7 +44,7 @@ def follow(call_macro: Callable[..., Any]) -> Callable[..., list[int]]:
     ("advised", "taken"),
     [
         ([1000, 1040, 1060, 700, 700, 700, 700], [1000, 1000, 1060, 1060, 1060, 700, 700]),
-        # A calm batch in between begins the count anew; so does one for which nothing is advised.
+        # A calm batch in between begins the count again; so does one for which nothing is advised.
         ([1000, 500, 500, 900, 500, 500, None, 500, 500, 500], [1000] * 9 + [500]),
         # The first that is advised is taken whatever it is; what comes after that has to be lower for a while.
         ([None, 700, 690, 500, 500, None], [1000, 700, 700, 700, 700, 700]),

@@ -105,7 +105,7 @@ def test_it_gives_the_tables_of_dbt_run_whatever_ends_it(project: Project, tmp_p
         assert "something is due; batch 3: 0 arrived: 1 released" in wait_for(process, "done in")
         (java,) = subprocess.check_output(["pgrep", "-g", str(process.pid), "java"]).split()
         os.kill(int(java), signal.SIGKILL)
-        assert "starting anew" in wait_for(process, "starting anew")
+        assert "starting again" in wait_for(process, "starting again")
         assert "first run" in wait_for(process, "done in")
         land_message(project.landing, 4)
         wait_for(process, "to decide")

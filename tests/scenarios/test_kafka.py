@@ -143,7 +143,7 @@ def test_offsets_that_are_gone_are_told(project: Project, broker: Broker) -> Non
     assert read(project) == [*(("short-0", offset) for offset in (0, 1, 2, 5)), ("short-1", 0)]
     assert project.verdict_counts("all") == {"released": 4, "pending/waiting_for_predecessor": 1}
 
-    # A topic that was made anew counts from 0 again.
+    # A topic that was made again counts from 0 again.
     broker.tool("TopicCommand", "--delete", "--topic", "short")
     broker.create("short", 2)
     again = project.invoke("run", as_of=AFTER, landing=broker.landing(subscribe="short"))

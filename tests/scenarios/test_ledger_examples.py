@@ -48,10 +48,10 @@ NO_LEDGER = "select {{ ledger_row({}) }} where false"
 def changed_copy(root: Path, example: dict[str, Any]) -> Path:
     """The project, but for what is given: the routed messages, and what the run is about."""
     copy_of_project(root)
-    intermediate = root / "models/intermediate"
-    for tests in intermediate.glob("int_resequencer__routed*.yml"):
+    routing = root / "models/routing"
+    for tests in routing.glob("int_resequencer__routed*.yml"):
         tests.unlink()
-    (intermediate / "int_resequencer__routed.sql").write_text(ROUTED.format(routed=example["routed"]))
+    (routing / "int_resequencer__routed.sql").write_text(ROUTED.format(routed=example["routed"]))
     (root / "macros/batch/current_batch.sql").write_text(
         BATCH.format(batch=json.dumps(example["batch"]), previous=example.get("this", NO_LEDGER))
     )

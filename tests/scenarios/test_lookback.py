@@ -203,7 +203,7 @@ def test_rows_that_have_changed_are_not_read_twice(
     create(project, "bigint", arrivals_lookback=5)
     refused = project.invoke("run", "--select", "resequencer__ledger", arrivals_lookback="1h")
     assert (
-        "resequencer__arrivals_lookback is 1h, and position counts by whole numbers. It may be: a whole number"
+        "resequencer__arrivals_lookback is 1h, and position counts by whole numbers. Expected: a whole number"
         in failure_text(refused)
     )
     insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 2, 3)))
@@ -245,7 +245,7 @@ def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -
 
 @pytest.mark.usefixtures("verdicts_only")
 def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None:
-    """What a table's commits have added is known at any depth; files that only move, or are written anew, add nothing."""
+    """What a table's commits have added is known at any depth; files that only move, or are written again, add nothing."""
     create(project, "bigint")
     insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 100)))
     project.run(as_of=said(DAY_ONE + HOUR))

@@ -354,7 +354,7 @@ def test_a_messagebox_that_is_built_again_alone(new_project: Callable[[], Projec
     assert "run with --full-refresh and resequencer__route_by: newest" in failure_text(refused)
     refused = box.project.invoke("run", as_of=moment(9), subscriptions=None)
     assert "went to subscriptions" in failure_text(refused)
-    # By the subscriptions of now all is routed anew; by those of then, in a later rebuild, it would be nobody's.
+    # By the subscriptions of now all is routed again; by those of then, in a later rebuild, it would be nobody's.
     box.project.run("--full-refresh", as_of=moment(9), subscriptions=plain, route_by="newest")
     box.project.run(as_of=moment(10), subscriptions=plain)
     refused = box.project.invoke("run", "--full-refresh", as_of=moment(11), subscriptions=plain)

@@ -102,7 +102,7 @@ def test_an_incremental_model_takes_what_is_new_and_notices_a_rebuild(other: Pro
     other.run("--full-refresh", "--select", "resequencer__ledger", as_of="2026-01-01T03:00:00Z")
     refused = other.invoke("run", "--select", "order_events", as_of="2026-01-01T03:00:00Z")
     assert not refused.success
-    assert "resequencer__released has been built anew since order_events last read it" in failure_text(
+    assert "resequencer__released has been built again since order_events last read it" in failure_text(
         refused
     )
     other.run("--full-refresh", "--select", "order_events", as_of="2026-01-01T03:00:00Z")

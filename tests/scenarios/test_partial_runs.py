@@ -80,7 +80,7 @@ def test_a_model_that_fails_in_the_middle(
     project.root = copy_of_project(tmp_path / "broken")
     # Before the ledger's commit nothing has changed, after it everything.
     for model, expected in [
-        ("intermediate/int_resequencer__routed", undisturbed[0]),
+        ("routing/int_resequencer__routed", undisturbed[0]),
         ("ledger/resequencer__ledger", undisturbed[0]),
         ("outlets/resequencer__bypass", undisturbed[1]),
     ]:

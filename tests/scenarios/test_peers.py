@@ -398,7 +398,7 @@ def test_spring_groups_that_expire(spring: Spring) -> None:
     https://github.com/spring-projects/spring-integration/blob/main/spring-integration-core/src/test/java/org/springframework/integration/aggregator/ResequencerTests.java
     https://docs.spring.io/spring-integration/reference/resequencer.html
 
-    send-partial-result-on-expiry="true" sends 2 and 3; what comes late is discarded. The timeout begins anew with each
+    send-partial-result-on-expiry="true" sends 2 and 3; what comes late is discarded. The timeout begins again with each
     message there; bake_time counts from the one held longest.
     Else Spring discards 2 and 3. Here nothing that is held is given up without a decision: the sequence is
     suspended, and goes on if 1 comes after all.

@@ -18,18 +18,18 @@ MEETS = {
     "room": ORDER | {"overflow", "baking", "waiting_for_predecessor"},
     "more_room": ORDER | {"overflow", "baking", "waiting_for_predecessor", "wrapped", "due at the next tick"},
     "pairs": ORDER | {
-        "before_start", "awaiting_confirmation", "too_far_ahead", "suspended", "stood in", "begun anew", "passed over", "replaced", "left as a whole",
+        "before_start", "awaiting_confirmation", "too_far_ahead", "suspended", "stood in", "begun again", "passed over", "replaced", "left as a whole",
         "counted down", "wrapped", "baking", "waiting_for_predecessor", "session_open", "due at the next tick", "conflicting_duplicate", "after_last",
         "invalid_key", "in two parts",
     },
     "epochs": ORDER | {
-        "begun anew", "begun anew in one run", "passed over", "left as a whole", "counted down", "baking", "waiting_for_predecessor",
+        "begun again", "begun again in one run", "passed over", "left as a whole", "counted down", "baking", "waiting_for_predecessor",
     },
     "advised": ORDER | {"claimed", "due at the next tick", "left as a whole", "counted down", "baking", "waiting_for_predecessor"},
-    "taken": ORDER | {"replaced", "left as a whole", "begun anew", "waiting_for_predecessor"},
+    "taken": ORDER | {"replaced", "left as a whole", "begun again", "waiting_for_predecessor"},
     "streams": ORDER | {"wrapped", "in two parts", "baking", "waiting_for_predecessor"},
     "restarts": ORDER | {
-        "before_start", "awaiting_confirmation", "too_far_ahead", "suspended", "begun anew", "begun anew in one run", "passed over",
+        "before_start", "awaiting_confirmation", "too_far_ahead", "suspended", "begun again", "begun again in one run", "passed over",
         "counted down", "wrapped", "baking", "waiting_for_predecessor", "conflicting_duplicate", "after_last", "last_conflict",
     },
     "linked": ORDER | {
@@ -37,13 +37,13 @@ MEETS = {
         "counted down", "waiting_for_predecessor",
     },
     "linked_restarts": ORDER | {
-        "before_start", "awaiting_confirmation", "too_far_ahead", "begun anew", "begun anew in one run", "passed over", "counted down", "wrapped",
+        "before_start", "awaiting_confirmation", "too_far_ahead", "begun again", "begun again in one run", "passed over", "counted down", "wrapped",
         "invalid_key", "after_last", "last_conflict",
     },
-    "dropped_restarts": ORDER | {"dropped", "awaiting_confirmation", "too_far_ahead", "begun anew", "suspended", "wrapped"},
+    "dropped_restarts": ORDER | {"dropped", "awaiting_confirmation", "too_far_ahead", "begun again", "suspended", "wrapped"},
     "every": ORDER | {
         "overflow", "claimed", "session_open", "due at the next tick", "suspended", "stood in", "passed over",
-        "counted down", "baking", "waiting_for_predecessor", "begun anew", "in two parts", "grouped by a template",
+        "counted down", "baking", "waiting_for_predecessor", "begun again", "in two parts", "grouped by a template",
     },
 }  # fmt: skip
 
@@ -72,8 +72,8 @@ def test_each_group_meets_its_modes(mode: str) -> None:
             met |= (
                 {"passed over"} if any(gap.status == "skipped" for gap in snapshot.missing_ranges) else set()
             )
-            met |= {"begun anew"} if snapshot.earlier else set()
-            met |= {"begun anew in one run"} if len(snapshot.earlier) - opened > 1 else set()
+            met |= {"begun again"} if snapshot.earlier else set()
+            met |= {"begun again in one run"} if len(snapshot.earlier) - opened > 1 else set()
             opened = len(snapshot.earlier)
             released = snapshot.highest_released
             if released is not None:

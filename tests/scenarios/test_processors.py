@@ -189,7 +189,7 @@ def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
         assert not third
         assert b.renew() == {Session("all", "s2")}
 
-        # With nothing left to do it is given back; what has no lease is leased anew, if only by the same one.
+        # With nothing left to do it is given back; what has no lease is leased again, if only by the same one.
         b.report(taken[0], "delivered")
         assert b.lease(1, HOUR) == {Session("all", "s2")}
     assert not a.sessions | b.sessions

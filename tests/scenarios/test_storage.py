@@ -94,7 +94,7 @@ def test_what_is_older_than_retain_is_forgotten(project: Project) -> None:
     assert not refused.success
     assert "resequencer__retain has made the ledger forget the batches before 5" in failure_text(refused)
 
-    # Within retain a closed sequence takes nothing more; a forgotten one begins anew.
+    # Within retain a closed sequence takes nothing more; a forgotten one begins again.
     project.land("late.json", [
         {"sequence_id": sequence, "sequence_number": 3, "arrived_at": "2026-06-01T00:06:30Z"}
         for sequence in ("ended_0", "ended_5")

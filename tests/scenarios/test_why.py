@@ -52,7 +52,11 @@ def test_a_late_message_is_followed_through_the_steps(
     ready = step(project, capsys, "ready_contiguous", f"position, {seconds('ready_at.us')}", 1)
     assert ready == [(1, 0), (2, None), (3, 61)]
     verdicts = step(
-        project, capsys, "verdicts", f"position, verdict, reason, {seconds('leaves_us')}, release_position", 1
+        project,
+        capsys,
+        "verdicts",
+        f"position, verdict, reason, {seconds('released_us')}, release_position",
+        1,
     )
     assert [row[:4] for row in verdicts] == [
         (1, "released", None, 0), (2, "bypass", "late", None), (3, "released", None, 61),
@@ -60,7 +64,7 @@ def test_a_late_message_is_followed_through_the_steps(
     # The next batch carries on from there.
     assert step(project, capsys, "admitted", "position, threshold, rejected_as", 2) == [(4, 3, None)]
 
-    # A rebuild decides all anew, and can be shown itself, when a later batch has followed, too. What it has replaced cannot.
+    # A rebuild decides all again, and can be shown itself, when a later batch has followed, too. What it has replaced cannot.
     project.run_again("--full-refresh", rulesets=RULESETS, as_of="2026-03-01T12:30:00Z")
     project.land("c.json", [message(6, 1900)])
     project.run_again(rulesets=RULESETS, as_of="2026-03-01T12:40:00Z")
@@ -72,4 +76,4 @@ def test_a_late_message_is_followed_through_the_steps(
     replaced = project.invoke("compile", "--select", "int_resequencer__entries", rulesets=RULESETS, batch=2)
     assert not replaced.success
     told = failure_text(replaced)
-    assert "resequencer__batch is 2, and batch 3 has decided everything anew since (--full-refresh)" in told
+    assert "resequencer__batch is 2, and batch 3 has decided everything again since (--full-refresh)" in told

@@ -76,7 +76,7 @@ class Advice:
 
 
 class Estimates:
-    """Late rates of a history at all its bake times, each worked out when it is asked for."""
+    """Late rates of a history at all its bake times, each computed when it is asked for."""
 
     def __init__(self, history: LatenessHistory, forget_factor: float, settings: Settings) -> None:
         self.history = history
@@ -273,7 +273,7 @@ def forget_scores(history: LatenessHistory, settings: Settings) -> Floats:
 
 
 def advised_slices(history: LatenessHistory, settings: Settings) -> range:
-    """Positions of the slices for which advice is worked out: bounded, however long history is."""
+    """Positions of the slices for which advice is computed: bounded, however long history is."""
     return range(max(FEWEST_SLICES, history.slice_count - settings.most_slices), history.slice_count)
 
 

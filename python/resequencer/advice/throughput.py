@@ -125,18 +125,18 @@ def measured_cells(
         One row per number of consumers and level that were met: `consumer_replicas`, `pressure_level`,
         `arrival_rate`, `processing_rate`, `exception_rate` and `utilisation`, means over the stretches.
     """
-    told = stretches[stretches["is_whole"] & (stretches["messages"] > 0)]
+    whole = stretches[stretches["is_whole"] & (stretches["messages"] > 0)]
     levels = np.array(sorted(pressure_levels), dtype=np.float64)
-    pressure = told["messages"].to_numpy(dtype=np.float64) / every_s / load.arrival_rate
+    pressure = whole["messages"].to_numpy(dtype=np.float64) / every_s / load.arrival_rate
     away = np.abs(pressure[:, None] / levels - 1)
     cells = pd.DataFrame(
         {
-            "consumer_replicas": told["consumers"].astype("int64"),
+            "consumer_replicas": whole["consumers"].astype("int64"),
             "pressure_level": levels[away.argmin(axis=1)],
-            "arrival_rate": told["messages"] / every_s,
-            "processing_rate": told["delivered"] / every_s,
-            "exception_rate": 1 - told["delivered"] / told["messages"],
-            "utilisation": told["consumers_took_ms"] / 1000 / every_s / told["consumers"],
+            "arrival_rate": whole["messages"] / every_s,
+            "processing_rate": whole["delivered"] / every_s,
+            "exception_rate": 1 - whole["delivered"] / whole["messages"],
+            "utilisation": whole["consumers_took_ms"] / 1000 / every_s / whole["consumers"],
         }
     )
     near = cells[away.min(axis=1) <= LEVEL_TOLERANCE]

@@ -18,7 +18,7 @@ BEYOND = (2, 5, 10)
 
 
 def bake_times_ms(lateness: pd.DataFrame, current_ms: Iterable[int] = ()) -> list[int]:
-    """Choose the bake times at which waits and buffers are worked out.
+    """Choose the bake times at which waits and buffers are computed.
 
     Args:
         lateness: of all slices together: `lateness_ms` and `message_count`.

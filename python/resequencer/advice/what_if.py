@@ -125,7 +125,7 @@ class Arrivals:
         return np.asarray(ends[np.cumsum(begins) - 1], dtype=np.int64)
 
     def line_of(self, policy: Policy) -> _Line:
-        """What is known before any bake time; worked out once for policies that agree in it."""
+        """What is known before any bake time; computed once for policies that agree in it."""
         key = (policy.is_sequence, policy.start, policy.step, policy.releases_repeats)
         if key not in self._prepared:
             self._prepared[key] = _Line(self, policy)
@@ -146,8 +146,8 @@ class _Line:
         announced = np.where(arrivals.is_last, number, total_last)
         # The first announcement of each sequence wins.
         first = np.full(int(line[-1]) + 1 if len(line) else 0, len(arrivals))
-        told = np.flatnonzero(announces & ~is_before_start)
-        np.minimum.at(first, line[told], rank[told])
+        announcing = np.flatnonzero(announces & ~is_before_start)
+        np.minimum.at(first, line[announcing], rank[announcing])
         by_rank = np.zeros(len(arrivals) + 1, dtype=np.int64)
         by_rank[rank] = announced
         self.last_rank = first[line]
@@ -333,7 +333,7 @@ def _last_by_total(total: Integers, policy: Policy) -> tuple[Integers, Booleans]
 def _least_from_the_top(ranks: Integers, line: Integers) -> Integers:
     """The least rank of this row and all after it in the same line."""
     nobody = len(ranks)
-    # Lines from the last to the first, so that a running maximum begins anew with each.
+    # Lines from the last to the first, so that a running maximum begins again with each.
     block = (int(line[-1]) - line if nobody else line) * (nobody + 1)
     highest = np.maximum.accumulate((block + nobody - ranks)[::-1])[::-1]
     return np.asarray(nobody - (highest - block), dtype=np.int64)

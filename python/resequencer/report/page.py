@@ -163,7 +163,7 @@ def _made_of(tables: Tables, made_at: datetime, origin: Origin) -> list[str]:
     if tables.advised_at is not None and written_at is not None and tables.advised_at < written_at:
         said.append(
             f"The advice is older: of {text(tables.advised_at)}, {_between(tables.advised_at, written_at)}"
-            " before the batch. A report with a run makes it anew."
+            " before the batch. A report with a run makes it again."
         )
     return said
 

@@ -305,17 +305,17 @@ def trade_off(
     curve = curve.loc[curve["bake_time_ms"] > 0, ["bake_time_ms", "late_rate", "mean_wait_ms"]].astype(float)
     if not len(curve):
         return None
-    told = where_it_matters(curve)
+    relevant = where_it_matters(curve)
     marks = [
         (mark, colour, shape)
         for mark, colour, shape in ((now, GREY, "s"), (advised, RED, "o"))
         if mark and mark.at_ms > 0
     ]
-    lengths = [*told["bake_time_ms"], *(mark.at_ms for mark, _, _ in marks)]
+    lengths = [*relevant["bake_time_ms"], *(mark.at_ms for mark, _, _ in marks)]
     ticks = _around(min(lengths), max(lengths))
-    positive = [float(one) for one in (*told["late_rate"], target or 0) if one > 0]
+    positive = [float(one) for one in (*relevant["late_rate"], target or 0) if one > 0]
     lowest_rate = 10.0 ** math.floor(math.log10(min(positive, default=0.01)) + 1e-9)
-    longest_wait = max(*told["mean_wait_ms"], *(mark.mean_wait_ms or 0 for mark, _, _ in marks), 1)
+    longest_wait = max(*relevant["mean_wait_ms"], *(mark.mean_wait_ms or 0 for mark, _, _ in marks), 1)
     waits = [tick for tick in ROUND_MS if longest_wait / 300 <= tick] or [ROUND_MS[-1]]
     waits = [tick for tick in waits if tick <= longest_wait] + [
         tick for tick in waits if tick > longest_wait
@@ -324,7 +324,12 @@ def trade_off(
     def draw(late: Axes, wait: Axes) -> None:
         for axes, column in ((late, "late_rate"), (wait, "mean_wait_ms")):
             axes.plot(
-                told["bake_time_ms"], told[column], color=BLUE, marker=".", label="each bake time", gid=column
+                relevant["bake_time_ms"],
+                relevant[column],
+                color=BLUE,
+                marker=".",
+                label="each bake time",
+                gid=column,
             )
             for mark, colour, shape in marks:
                 axes.axvline(mark.at_ms, color=colour, linestyle=":")
@@ -357,7 +362,7 @@ def trade_off(
         wait.set_xlabel("bake time")
         _legend_above(late, 2)
 
-    first, last = told.iloc[0], told.iloc[-1]
+    first, last = relevant.iloc[0], relevant.iloc[-1]
     alt = (
         f"Two curves over the bake time of {ruleset},"
         f" from {duration(first['bake_time_ms'])} to {duration(last['bake_time_ms'])}: the share of late"

@@ -196,7 +196,7 @@ def as_dbt_error(error: Exception, remote: str | None = None) -> DbtBaseExceptio
     if remote and _SERVER_GONE in str(raised):
         return server_unreachable(remote, "it went away")
     if remote and _SESSION_GONE.search(str(raised)):
-        return server_unreachable(remote, "it was started anew meanwhile, or has ended this run's session")
+        return server_unreachable(remote, "it was started again meanwhile, or has ended this run's session")
     message = _PY4J_PREFIX.sub("", without_java_stack(str(raised)))
     kind = DbtRuntimeError if is_of_query else ComputationError
     return kind(message or type(raised).__name__)

@@ -142,7 +142,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
             with self._at_work(step):
                 compute_once(name, step)
             return
-        # A server keeps rows as a table: a temporary view it would plan anew for each that reads it.
+        # A server keeps rows as a table: a temporary view it would plan again for each that reads it.
         table = f"{schema}.{name}_{uuid4().hex}"
         self._model.tables.append(table)
         self.connections.execute(f"create table {table} using parquet as {step}")

@@ -35,7 +35,7 @@ _DERBY_DIRECTORY = re.compile(r"jdbc:derby:(?:;databaseName=)?([^;]+)")
 _DEFAULT_CONNECT_PORT = 15002
 _CONNECT_SECONDS = 10
 # Retries of a call the server did not answer: after 0.05 s, then four times as long each time, 17 s in all.
-# A server that was started anew has forgotten this session anyway; pyspark would go on for ten minutes.
+# A server that was started again has forgotten this session anyway; pyspark would go on for ten minutes.
 _RETRIES = 5
 _JAVA_END_SECONDS = 20
 

@@ -127,7 +127,7 @@ def _nested(steps: list[tuple[str, str]], rest: str) -> str:
 
 
 def _passed_on(written: dict[str, str], query: str) -> str | None:
-    """The step that a query hands on as it is (`select * from final`): Spark would resolve it anew."""
+    """The step that a query hands on as it is (`select * from final`): Spark would resolve it again."""
     found = _PASSES_ON.fullmatch(query)
     return written.get(found.group(1).lower()) if found else None
 

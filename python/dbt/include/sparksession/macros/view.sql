@@ -2,7 +2,7 @@
   dbt-spark's views; but with `meta: {leave_unchanged: true}` one that is there as this run would create it is left as it
   is: to create it again Spark resolves it, and all views under it, and its contract is checked, which together costs
   more than most models. What it was created from is a property of the view; one without it, or with another, is created
-  anew. So is every view of a full refresh.
+  again. So is every view of a full refresh.
 
   It is for views that name their columns: of the tables under it nothing is known but their names, so what
   `select *` would find in one that has changed is not seen. A view altered by hand keeps the property.
@@ -27,7 +27,7 @@
 
 {#-
   What a view is created from, as a hash: its query, what its model says of it, the settings of the session, which it
-  keeps, and the same of the views it reads, so that it is created anew, and its contract checked, when one of
+  keeps, and the same of the views it reads, so that it is created again, and its contract checked, when one of
   them has changed.
 -#}
 {%- macro view_definition(query) -%}

@@ -1,4 +1,4 @@
-{% macro tell_of_ingest() -%}
+{% macro log_ingest() -%}
     {#- After the commit of resequencer__arrivals (post-hook): how many records that has taken in. They are counted only where it is said. -#}
     {%- set ingest = graph.get('_resequencer_ingest', {}) if execute else {} -%}
     {%- if ingest.get('has_files') -%}

@@ -1,4 +1,4 @@
-with heads as (
+with newest_states as (
 
     -- States of open sequences, of the newest batch; of closed ones every state they ever had.
     select
@@ -22,7 +22,7 @@ newest as (
         *,
         max(batch_id) over (partition by order_group, sequence_id, epoch) as newest_batch_id,
         max(epoch) over (partition by order_group, sequence_id) as newest_epoch
-    from heads
+    from newest_states
 
 ),
 
@@ -51,7 +51,7 @@ standing as (
         newest.batch_id,
         coalesce(newest.disposition, 'head') as disposition,
         coalesce(newest.newest_epoch, 1) as newest_epoch,
-        coalesce(newest.head, {{ head_that_begins('null', updated_us='unconfirmed_us') }}) as head,
+        coalesce(newest.head, {{ initial_state('null', updated_us='unconfirmed_us') }}) as head,
         case
             when newest.epoch is not distinct from newest.newest_epoch then coalesce(unconfirmed.unconfirmed_count, 0)
             else 0

@@ -21,7 +21,7 @@ order_groups as (
 
 ),
 
-things as (
+unioned as (
 
     -- One row per entry, or per thing that is followed. Those about one message have its intake and place.
     select
@@ -48,7 +48,7 @@ things as (
 
 gathered as (
 
-    select * from things distribute by sequence_key
+    select * from unioned distribute by sequence_key
 
 ),
 
@@ -57,7 +57,7 @@ beside as (
     -- With what is reported of its message, how that stood before, and whether it is an entry; what is asked of its sequence; its resets.
     select
         *,
-        collect_list(case when followed.kind = 'reported' then followed.report end) over of_message as told,
+        collect_list(case when followed.kind = 'reported' then followed.report end) over of_message as reported,
         first(followed.course, true) over of_message as stood,
         max(coalesce(entry.kind = 'message', false)) over of_message as is_entry,
         collect_list(case when followed.kind = 'asked' then followed.report end) over (partition by sequence_key) as actions,
@@ -90,24 +90,24 @@ final as (
         beside.stood.heard,
         case
             when beside.followed.kind = 'reported' then array(beside.followed.report)
-            when size(beside.stood.waiting) > 0 and beside.stood.sent is null then array_sort(concat(beside.stood.waiting, beside.told))
-            when size(beside.told) > 1 then array_sort(beside.told)
-            else beside.told
+            when size(beside.stood.waiting) > 0 and beside.stood.sent is null then array_sort(concat(beside.stood.waiting, beside.reported))
+            when size(beside.reported) > 1 then array_sort(beside.reported)
+            else beside.reported
         end as reports,
         {% if has_mode('expire_us') -%}
         filter(
-            array_sort(beside.told),
+            array_sort(beside.reported),
             (report, i) -> not coalesce(array_contains(beside.stood.counted, report.fingerprint), false)
             and not coalesce(exists(beside.stood.waiting, other -> other.fingerprint = report.fingerprint), false)
-            and array_position(transform(array_sort(beside.told), other -> other.fingerprint), report.fingerprint) = i + 1
+            and array_position(transform(array_sort(beside.reported), other -> other.fingerprint), report.fingerprint) = i + 1
         ) as news,
         {% else -%}
         cast(null as array<{{ row_type('report') }}>) as news,
         {% endif -%}
         case
             when not coalesce(beside.entry.kind in ('message', 'fill') and beside.entry.stands, false) then null
-            when beside.entry.leaves_us is distinct from beside.entry.leaves_at.us then {{ moment_of_timer('beside.entry.leaves_us') }}
-            when beside.entry.leaves_us is not distinct from beside.entry.leaves_at.us then {{ after_reports('beside.entry.leaves_at') }}
+            when beside.entry.released_us <=> beside.entry.released_at.us then {{ after_reports('beside.entry.released_at') }}
+            else {{ moment_of_timer('beside.entry.released_us') }}
         end as passes_at,
         coalesce(order_groups.delivers, false) as delivers,
         coalesce(order_groups.is_reported, false) as is_reported,

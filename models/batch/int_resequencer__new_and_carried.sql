@@ -14,7 +14,7 @@ carried as (
 
 final as (
 
-    -- One row per thing that takes part: a message that arrives, and what the batch before left (kind).
+    -- One row per entry: a message that arrives, and what the batch before left (kind).
     select
         'message' as kind,
         true as is_new,

@@ -1,7 +1,7 @@
 version: 2
 
 models:
-  - name: int_resequencer__told
+  - name: int_resequencer__with_reports
     description: >
       The entries of a run, with what is reported of their messages and asked of their sequences. One row is one entry, or one
       thing that is followed without being one: a message of an earlier run (carried), an action (asked), a delivery of a
@@ -61,8 +61,8 @@ models:
         description: "After how long, in microseconds, what waits behind a gap that is not passed over suspends its sequence; null: never."
 
 unit_tests:
-  - name: int_resequencer__told__side_by_side
-    model: int_resequencer__told
+  - name: int_resequencer__with_reports__side_by_side
+    model: int_resequencer__with_reports
     description: >
       Times in microseconds. Of message 1 three outcomes are reported, one of them twice; 2 leaves at a tick, and its outcome waits since an earlier run for its sending;
       3 does not stand in line. 4 is passed behind all that is reported of its time. 7 was sent by an earlier run, which counted its first failure. Nobody knows the message of 9.
@@ -87,8 +87,8 @@ unit_tests:
               case
                   when kind = 'fill' then named_struct('us', 40L, 'ingest', -4611686018427387901L, 'arrived_us', 1L, 'intake', 1L, 'place', 1L)
                   else {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %}
-              end as leaves_at,
-              cast(tick as bigint) as leaves_us
+              end as released_at,
+              cast(tick as bigint) as released_us
           from values
               ('message', 1, true, 10, 10), ('message', 2, true, 50, 60), ('message', 3, false, null, null), ('fill', 4, true, 40, 40), ('state', null, false, null, null)
               as entries (kind, number, stands, at, tick)
@@ -103,7 +103,7 @@ unit_tests:
               ) as {% raw %}{{ row_type('followed') }}{% endraw %}) as followed
           from (
               select
-                  kind, intake, place, transform(told, one -> cast(named_struct(
+                  kind, intake, place, transform(new_reports, one -> cast(named_struct(
                   'moment', {% raw %}{{ moment_of_timer("cast(split_part(one, ' ', 2) as bigint)") }}{% endraw %}, 'what', split_part(one, ' ', 1), 'fingerprint', one,
                   'from_number', nullif(split_part(one, ' ', 3), ''), 'to_number', nullif(split_part(one, ' ', 3), ''), 'at_us', split_part(one, ' ', 2),
                   'intake', 3, 'place', 3, 'input', null
@@ -119,7 +119,7 @@ unit_tests:
                   ('carried', 5, 2, array()), ('reported', 5, 2, array('delivered 25')), ('reported', 5, 2, array('failed 15')),
                   ('carried', 5, 7, array()), ('reported', 5, 7, array('delivered 35')), ('reported', 5, 7, array('failed 5')),
                   ('reported', 9, 9, array('delivered 45')), ('asked', null, null, array('skip 40 4')), ('asked', null, null, array('close 38')), ('aside', null, null, array())
-                  as followed (kind, intake, place, told)
+                  as followed (kind, intake, place, new_reports)
           )
     expect:
       format: dict
@@ -135,8 +135,8 @@ unit_tests:
         - {kind: asked, release_position: null, number: null, place: null, passes_at: null, reports: 'array()', news: 'array()', actions: 'array(struct(struct(38, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808), "close", "close 38", null, null, 38, 3, 3, null), struct(struct(40, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808), "skip", "skip 40 4", 4, 4, 40, 3, 3, null))'}
         - {kind: aside, release_position: null, number: null, place: null, passes_at: null, reports: 'array()', news: 'array()', actions: 'array(struct(struct(38, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808), "close", "close 38", null, null, 38, 3, 3, null), struct(struct(40, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808), "skip", "skip 40 4", 4, 4, 40, 3, 3, null))'}
 
-  - name: int_resequencer__told__what_ends_an_epoch
-    model: int_resequencer__told
+  - name: int_resequencer__with_reports__what_ends_an_epoch
+    model: int_resequencer__with_reports
     description: >
       terminate and close end an epoch. Of resets only that at 40 does, which has begun another epoch; that at 30 has begun none, since no sequence of its ruleset begins at its number.
     given:
@@ -151,7 +151,7 @@ unit_tests:
         rows: |
           select
               1L as sequence_key, 'orders' as order_group, 'a' as group_key, kind, cast(epoch as bigint) as epoch, cast(number as bigint) as sequence_number, cast(number as bigint) as release_position,
-              number is not null as stands, {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %} as came_at, {% raw %}{{ moment_of_timer('10L') }}{% endraw %} as leaves_at, 10L as leaves_us
+              number is not null as stands, {% raw %}{{ moment_of_timer('cast(at as bigint)') }}{% endraw %} as came_at, {% raw %}{{ moment_of_timer('10L') }}{% endraw %} as released_at, 10L as released_us
           from values ('message', 1, 1, 10), ('state', 2, null, 40) as entries (kind, epoch, number, at)
       - input: ref('int_resequencer__followed')
         format: sql

@@ -1,4 +1,4 @@
-{% macro head_that_begins(begins_at) -%}
+{% macro initial_state(begins_at) -%}
     {#- The state of a sequence for which nothing has arrived yet, and that expects this number first. Other fields are given by name. -#}
     {%- set values = dict({'begins_at': begins_at, 'updated_us': 'came_at.us'}, **kwargs) -%}
     {%- for count in ['received_count', 'released_count', 'duplicate_count', 'late_count', 'settled_numbers', 'pending_count', 'last_position'] -%}

@@ -1,7 +1,7 @@
 version: 2
 
 models:
-  - name: int_resequencer__heads
+  - name: int_resequencer__newest_states
     description: >
       The newest state of every sequence, of every epoch of it, open or closed. One row is one epoch of a sequence; times in microseconds
       since 1970.

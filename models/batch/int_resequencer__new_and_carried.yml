@@ -1,7 +1,7 @@
 version: 2
 
 models:
-  - name: int_resequencer__things
+  - name: int_resequencer__new_and_carried
     description: >
       One row is one thing that takes part in this batch: a message that arrives, or what the batch before left (kind).
       Both are brought to the same columns here, so that what follows need not ask where a row is from.
@@ -30,8 +30,8 @@ models:
         description: What an entry brings along that a new message does not have (row aside). Null for messages that have just arrived and cannot be claimed.
 
 unit_tests:
-  - name: int_resequencer__things__kinds
-    model: int_resequencer__things
+  - name: int_resequencer__new_and_carried__kinds
+    model: int_resequencer__new_and_carried
     description: >
       A message arrives. Carried are a message that is held, one that was later than the clock, a state with threshold 8, a range from 3 on, a claim, and the state and
       the range of a closed sequence. Deliveries in flight are no such thing.

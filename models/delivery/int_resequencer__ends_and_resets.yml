@@ -1,7 +1,7 @@
 version: 2
 
 models:
-  - name: int_resequencer__turning
+  - name: int_resequencer__ends_and_resets
     description: >
       Actions that end a sequence (terminate, close) or let it begin again (reset). One row is one action of a sequence whose order group follows deliveries
       or actions, and whose counter does not wrap. A reset to a number that its sequence cannot have, off the grid of step, is none.
@@ -22,8 +22,8 @@ models:
         description: The distance of its numbers.
 
 unit_tests:
-  - name: int_resequencer__turning__on_the_grid
-    model: int_resequencer__turning
+  - name: int_resequencer__ends_and_resets__on_the_grid
+    model: int_resequencer__ends_and_resets
     description: >
       tens: numbers from 10 on in steps of ten, so 15 is none. down: counts down in steps of two from 8, whose mirror is -9, so 7 is none. auto: any number.
       words: keys that are no numbers have no grid. What is later than the clock, faulty, another action, or of a group that wraps or follows nothing is left out.

@@ -9,7 +9,7 @@ with records as (
 ),
 
 {% if rules %}
-told as (
+with_entity as (
 
     -- One row per record, with the entity it came from.
     select
@@ -25,7 +25,7 @@ matched as (
     select
         *,
         case when undecodable is null then {{ matched_rule() }} end as forwarded_by
-    from told
+    from with_entity
 
 ),
 

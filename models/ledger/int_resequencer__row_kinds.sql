@@ -1,0 +1,80 @@
+{{ config(materialized='ephemeral') }}
+
+{#- Which rows each entry writes to the ledger. One read of the verdicts gives them all. -#}
+with explained as (
+
+    select * from {{ ref('int_resequencer__explained') }}
+
+),
+
+batch as (
+
+    select * from {{ ref('int_resequencer__batch') }}
+
+),
+
+with_kinds as (
+
+    -- One row per entry, with what else it writes: a claim or a place that is remembered, and once a sequence its state, twice where
+    -- that has changed.
+    select
+        *,
+        case when kind = 'message' then 'message' when is_unpassed_fill and state.closed_us is null then 'fill' end as stays_as,
+        case when is_anchor then coalesce(ranges, array()) else array() end as gaps,
+        case
+            when kind = 'claim' and aside.claim.id <> '' and came_at.us + ttl_us > (select batch.clock_us from batch) then 'claim'
+            when session_end_us > (select batch.clock_us from batch) and (kind = 'left' or overflow = 'release') then 'left'
+        end as mark,
+        case when aside.is_first_of_id then 'seen' end as seen_as,
+        case when is_anchor and state is not null then case when state.closed_us is null then 'head' else 'closed' end end as stands_as,
+        case
+            when
+                is_anchor and state.closed_us is null and (
+                    has_changed
+                    or (
+                        pending_count > 0
+                        and state.suspends_us > (select batch.previous_clock_us from batch)
+                        and state.suspends_us <= (select batch.clock_us from batch)
+                    )
+                )
+                then 'state'
+        end as stood_as
+    from explained
+
+),
+
+final as (
+
+    -- One row per row of the ledger: what kind of row it is, and which of several.
+    select
+        with_kinds.*,
+        written.row_kind,
+        written.back,
+        written.gap,
+        written.row_kind = 'message' as is_message,
+        written.row_kind = 'message' and with_kinds.verdict = 'pending' as is_pending,
+        written.row_kind in ('head', 'state', 'closed') as is_state,
+        written.row_kind in ('message', 'left', 'claim', 'fill') as has_arrival,
+        case when written.row_kind = 'stand_in' then {{ as_published(number_at('(position - back)')) }} end as stood_in_number
+    from with_kinds
+        lateral view inline(
+            case
+                when kind = 'message' and not is_anchor and stand_ins = 0 and mark is null and seen_as is null
+                    then array({{ ledger_row_of("'message'") }})
+                else filter(
+                    concat(
+                        transform(array(stays_as, mark, stands_as, stood_as, seen_as), row_kind -> {{ ledger_row_of('row_kind') }}),
+                        transform(
+                            case when is_released and stand_ins > 0 then sequence(1, stand_ins) else array() end,
+                            back -> {{ ledger_row_of("'stand_in'", back='back') }}
+                        ),
+                        transform(gaps, gap -> {{ ledger_row_of("'gap'", gap='gap') }})
+                    ),
+                    one -> one.row_kind is not null
+                )
+            end
+        ) written as row_kind, back, gap
+
+)
+
+select * from final
