@@ -107,7 +107,7 @@ final as (
         case
             when not coalesce(beside.entry.kind in ('message', 'fill') and beside.entry.stands, false) then null
             when beside.entry.released_us <=> beside.entry.released_at.us then {{ after_reports('beside.entry.released_at') }}
-            else {{ moment_of_timer('beside.entry.released_us') }}
+            when beside.entry.released_us is not null then {{ moment_of_timer('beside.entry.released_us') }}
         end as passes_at,
         coalesce(order_groups.delivers, false) as delivers,
         coalesce(order_groups.is_reported, false) as is_reported,
