@@ -14,16 +14,6 @@ macros:
   - name: current_batch
     docs: {show: false}
     description: "What this run is about (number, clock, bounds of arrivals), looked up once per invocation. Unit tests override it."
-  - name: due_moments
-    docs: {show: false}
-    description: "When what the last batch has carried falls due, as a query of one column: us, microseconds since 1970."
-    arguments:
-      - name: ledger
-        type: relation
-        description: "The ledger."
-      - name: last
-        type: dict[string, any]
-        description: "What previous_batch gives; not none."
   - name: next_bake_time
     docs: {show: false}
     description: "The bake time of the next batch: {bake_us, batches_below, is_advised}. It rises at once, and falls after three batches with lower advice."
@@ -37,13 +27,6 @@ macros:
       - name: advised_us
         type: optional[integer]
         description: "What is advised, in microseconds. None: too little data."
-  - name: run_clock
-    docs: {show: false}
-    description: "The clock of this run in microseconds since 1970: resequencer__as_of, never earlier than that of the last run."
-    arguments:
-      - name: previous
-        type: optional[dict[string, any]]
-        description: "What previous_batch gives. None or empty: there was no run before."
   - name: take_actions
     docs: {show: false}
     description: "Looks up which actions a batch is about, so that the ledger is compiled without what they do not ask for. Sets begins_anew of the batch."

@@ -1,8 +1,8 @@
 {% macro take_actions(inputs, batch) -%}
     {#-
         Looks up what actions a batch is about, so that the ledger is compiled without what they do not ask for: most of what they
-        ask for is planned for most of a run's time, and a resend reads history. begins_anew of the batch; for _fills, _resends and
-        _has_epochs.
+        ask for is planned for most of a run's time, and a resend reads history. begins_anew of the batch; for _fills, and
+        has_action.
     -#}
     {%- set taken = run_query(
         'select distinct record.action from ' ~ inputs ~ " where kind = 'action' and intake <= " ~ (batch.inputs_to or 0)
@@ -13,8 +13,8 @@
     {%- do batch.update({'begins_anew': batch.begins_anew or 'reset' in taken}) -%}
     {%- do context.update({'_resequencer_actions': {
         'fills': 'skip' in taken or 'gap_fill' in taken,
-        'resends': 'resend' in taken,
-        'drops': 'drop' in taken,
-        'begins_anew': batch.begins_anew,
+        'resend': 'resend' in taken,
+        'drop': 'drop' in taken,
+        'reset': batch.begins_anew,
     }}) -%}
 {%- endmacro %}

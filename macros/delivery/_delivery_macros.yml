@@ -8,13 +8,6 @@ macros:
       - name: moment
         type: string
         description: "SQL of the moment that is waited for."
-  - name: attempt_of
-    docs: {show: false}
-    description: "A fact about an attempt (row attempt), as SQL. Fields that are not given are null."
-    arguments:
-      - name: values
-        type: dict[string, string]
-        description: "Field -> SQL expression."
   - name: carried_moment
     docs: {show: false}
     description: "A moment before all of this run, as SQL: where a message stands that was sent in an earlier one."
@@ -87,9 +80,6 @@ macros:
       - name: failed
         type: dict[string, string]
         description: "Those that change where a failure leaves it unsettled."
-  - name: moment_of_input
-    docs: {show: false}
-    description: "The moment of a delivery or an action, as SQL over the columns of int_resequencer__reported: before what arrives at its time, or, if a run had reached that time, behind all that was known then."
   - name: never
     docs: {show: false}
     description: "A moment after all others, as SQL."
@@ -109,6 +99,3 @@ macros:
       - name: ends_before
         type: string
         description: "SQL of how many actions that end a sequence it arrived after."
-  - name: _resends
-    docs: {show: false}
-    description: "Whether operators ask in this batch for messages that have left to be sent again. Asks the batch, so a model that calls it comes after int_resequencer__batch."

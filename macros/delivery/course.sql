@@ -81,8 +81,8 @@
             when array_contains(state.counted, step.report.fingerprint)
                 and not (not state.is_open and {{ has_ended }} and array_contains({{ waiting_prints }}, step.report.fingerprint)) then state
             when step.what = 'send' and state.due <= step.at and coalesce(state.due <= {{ ended }}, true)
-                then {{ state_with(fields, attempt='state.attempt + 1', sent='state.due', is_open='true', due='cast(null as ' ~ moment ~ ')') }}
-            when state.is_open and (step.what = 'failed' or (step.what = 'wait' and size(state.waiting) > 0)) then {{ state_with(fields,
+                then {{ row_with('state', fields, attempt='state.attempt + 1', sent='state.due', is_open='true', due='cast(null as ' ~ moment ~ ')') }}
+            when state.is_open and (step.what = 'failed' or (step.what = 'wait' and size(state.waiting) > 0)) then {{ row_with('state', fields,
                 ended_attempts=attempt_and ~ "'failed' as outcome, " ~ at ~ ' as at, ' ~ failure ~ ' as report))',
                 is_open='false',
                 counted='array_except(' ~ counted_too ~ ', case when ' ~ gives_up ~ ' or state.is_settled then transform(case ' ~ rest ~ ', other -> other.fingerprint) else slice(state.counted, 1, 0) end)',
@@ -98,22 +98,22 @@
                 dead="case when not state.is_settled and not state.is_dead and " ~ is_last ~ " and on_failure in ('dead_letter', 'park') then struct(state.attempt as attempt, state.sent as sent, " ~ at ~ ' as at, ' ~ failure ~ ' as report) else state.dead end'
             ) }}
             when step.what in ('failed', 'delivered') and not state.is_open and (state.is_settled or {{ has_ended }})
-                then {{ state_with(fields, rejected='array_append(state.rejected, step.report)') }}
-            when step.what = 'failed' then {{ state_with(fields, waiting='array_append(state.waiting, step.report)', counted=counted_too) }}
-            when step.what = 'delivered' then {{ state_with(fields,
+                then {{ row_with('state', fields, rejected='array_append(state.rejected, step.report)') }}
+            when step.what = 'failed' then {{ row_with('state', fields, waiting='array_append(state.waiting, step.report)', counted=counted_too) }}
+            when step.what = 'delivered' then {{ row_with('state', fields,
                 ended_attempts="array_append(state.ended_attempts, struct(case when state.is_open then state.attempt else state.attempt + 1 end as attempt, case when state.is_open then state.sent else step.at end as sent, 'delivered' as outcome, step.at as at, step.report as report))",
                 attempt='case when state.is_open then state.attempt else state.attempt + 1 end',
                 is_open='false', is_settled='true', settled_at='coalesce(state.settled_at, step.at)', is_failed='false', counted='array_except(' ~ counted_too ~ ', ' ~ waiting_prints ~ ')',
                 due='cast(null as ' ~ moment ~ ')', waiting=nothing, rejected='concat(state.rejected, state.waiting)'
             ) }}
-            when step.what = 'skip' and state.is_failed and {{ is_named }} and not {{ has_ended }} then {{ state_with(fields,
+            when step.what = 'skip' and state.is_failed and {{ is_named }} and not {{ has_ended }} then {{ row_with('state', fields,
                 is_settled='true', settled_at='step.at', is_failed='false', due='cast(null as ' ~ moment ~ ')',
                 waiting=nothing, rejected='concat(state.rejected, state.waiting)', counted='array_except(state.counted, ' ~ waiting_prints ~ ')', acted=acted
             ) }}
-            when step.what = 'resume' and state.is_failed and not state.is_open and (step.report.from_number is null or {{ is_named }}) and not {{ has_ended }} then {{ state_with(fields,
+            when step.what = 'resume' and state.is_failed and not state.is_open and (step.report.from_number is null or {{ is_named }}) and not {{ has_ended }} then {{ row_with('state', fields,
                 attempt='state.attempt + 1', sent='step.at', is_open='true', due='cast(null as ' ~ moment ~ ')', acted=acted
             ) }}
-            when step.what = 'resend' and (not state.is_failed or {{ has_ended }}) and {{ is_named }} then {{ state_with(fields,
+            when step.what = 'resend' and (not state.is_failed or {{ has_ended }}) and {{ is_named }} then {{ row_with('state', fields,
                 ended_attempts='case when state.is_open then ' ~ attempt_and ~ 'cast(null as string) as outcome, cast(null as ' ~ moment ~ ') as at, ' ~ no_report ~ ' as report)) else state.ended_attempts end',
                 attempt='state.attempt + 1', sent='step.at', is_open='true', due='cast(null as ' ~ moment ~ ')', acted=acted,
                 waiting=nothing, rejected='concat(state.rejected, state.waiting)'

@@ -6,12 +6,12 @@
     -#}
     case
                 when report.what = 'skip' and state.is_failing
-                    then {{ state_with(fields, is_over='true', is_failing='false', **skipped) }}
+                    then {{ row_with('state', fields, is_over='true', is_failing='false', **skipped) }}
                 when report.what = 'resend' and not state.is_failing
-                    then {{ state_with(fields, attempts='state.attempts + case when state.is_over then 0 else 1 end', is_again='state.is_over') }}
+                    then {{ row_with('state', fields, attempts='state.attempts + case when state.is_over then 0 else 1 end', is_again='state.is_over') }}
                 when report.what in ('skip', 'resend') or (state.is_over and not state.is_again) then state
                 when state.is_again or report.what = 'delivered' or (on_failure not in ('suspend', 'park') and state.attempts >= max_attempts)
-                    then {{ state_with(fields, is_over='true', is_again='false', is_failing='false', **settled) }}
-                else {{ state_with(fields, attempts='state.attempts + 1', is_failing='true', **failed) }}
+                    then {{ row_with('state', fields, is_over='true', is_again='false', is_failing='false', **settled) }}
+                else {{ row_with('state', fields, attempts='state.attempts + 1', is_failing='true', **failed) }}
             end
 {%- endmacro %}

@@ -50,22 +50,6 @@ macros:
       - name: landing
         type: dict[string, any]
         description: "The landing place, as _landing_setting returns it."
-  - name: clocks_before
-    docs: {show: false}
-    description: "For a rebuild, the join that gives each row the clock of the run before the one that took it in first (intakes.clock_before, and intakes.number), as SQL."
-    arguments:
-      - name: batch
-        type: dict[string, any]
-        description: "The batch, as current_batch gives it."
-      - name: rows_
-        type: string
-        description: "Name of the relation whose rows it is joined to, by their intake (arrivals: or found_by)."
-      - name: taken
-        type: string
-        description: "arrivals or inputs."
-      - name: with_clock
-        type: bool
-        description: "Whether also the clock of the run that took it in (intakes.clock); by default not."
   - name: cursor_text
     docs: {show: false}
     description: "An ingest position of an existing table as its cursor shows it, as SQL."
@@ -927,3 +911,23 @@ macros:
       - name: known
         type: dict[string, string]
         description: "Those that former runs have seen."
+  - name: intakes_of
+    docs: {show: false}
+    description: "By which run each row was taken in first: {clock, clock_before, join, decided_to}, each as SQL. In a rebuild the join also gives intakes.number."
+    arguments:
+      - name: batch
+        type: dict[string, any]
+        description: "The batch, as current_batch gives it."
+      - name: rows_
+        type: string
+        description: "Name of the relation whose rows it is about, by their intake (arrivals: or found_by)."
+      - name: taken
+        type: string
+        description: "arrivals or inputs."
+  - name: run_clock
+    docs: {show: false}
+    description: "The clock of this run in microseconds since 1970: resequencer__as_of, never earlier than that of the last run."
+    arguments:
+      - name: previous
+        type: optional[dict[string, any]]
+        description: "What previous_batch gives. None or empty: there was no run before."

@@ -55,19 +55,6 @@ macros:
   - name: no_sequences
     docs: {show: false}
     description: "What stands in place of a step that no ruleset asks for: a relation of sequences without a row, as SQL."
-  - name: made_ready
-    docs: {show: false}
-    description: "In the fold of int_resequencer__linked, the state once what is held up to follows_to is ready, as SQL."
-    arguments:
-      - name: fields
-        type: any
-        description: "The fields of the row linked, in order."
-  - name: _is_interrupted
-    docs: {show: false}
-    description: "Whether a sequence may stop and go on: by a gap too large to be stood in for, or because operators throw away what waits (drop); in the ledger, whether they do in this batch."
-  - name: bakes_at_arrivals
-    docs: {show: false}
-    description: "Whether something may have baked not at a time but at an arrival: as its sender begins again, or as a gap below it is filled."
   - name: accepted
     docs: {show: false}
     description: "In the fold of int_resequencer__restarts, the state once the subject has come in its epoch, as SQL."
@@ -102,9 +89,6 @@ macros:
       - name: fields
         type: any
         description: "The fields of the row comparison, in order."
-  - name: before_the_events
-    docs: {show: false}
-    description: "How a sequence stands before what is new of it (row comparison), as SQL."
   - name: begun_epoch
     docs: {show: false}
     description: "In the fold of int_resequencer__restarts, the state as the subject opens an epoch, as SQL."
@@ -155,20 +139,6 @@ macros:
       - name: distance
         type: string
         description: "SQL of the distance in numbers. Null: it is not."
-  - name: just_before
-    docs: {show: false}
-    description: "The moment just before one, as SQL: behind all of its sequence that comes before that."
-    arguments:
-      - name: moment
-        type: string
-        description: "SQL of the moment."
-  - name: just_before_timer
-    docs: {show: false}
-    description: "The moment just before the timers that end at a time, as SQL: behind all that comes before that."
-    arguments:
-      - name: us
-        type: string
-        description: "SQL of the time, in microseconds since 1970."
   - name: opened_by
     docs: {show: false}
     description: "In the fold of int_resequencer__restarts, what the subject opens an epoch by: reset, restart, behind, reopen, candidate, or null, as SQL."
@@ -178,12 +148,6 @@ macros:
   - name: _has_epochs
     docs: {show: false}
     description: "Whether sequences may begin again, by themselves or because an operator resets them."
-  - name: _has_openings
-    docs: {show: false}
-    description: "Whether sequences may begin again of which nothing else is followed message by message (int_resequencer__restarts does the others)."
-  - name: _has_resets
-    docs: {show: false}
-    description: "Whether operators reset sequences: in this batch, or before. Asks the batch, so a model that calls it comes after int_resequencer__batch."
   - name: waiting_with
     docs: {show: false}
     description: "What waits after an event, as SQL within the fold of int_resequencer__thrown_out (an array of the row waiting): in the order of its numbers, up to the last one."
@@ -191,3 +155,10 @@ macros:
       - name: last_known
         type: string
         description: "SQL of the last position, as the fold knows it after the event."
+  - name: has_action
+    docs: {show: false}
+    description: "Whether operators may ask for an action in this batch."
+    arguments:
+      - name: action
+        type: string
+        description: "resend, drop, or reset, which also counts if a batch before had it."

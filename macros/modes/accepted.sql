@@ -7,7 +7,7 @@
     {%- set reach = 'state.subject.number + state.subject.width' -%}
     {#- Nothing comes in an epoch that has ended. -#}
     {%- set is_held = 'state.ended_us is null and not state.subject.is_refused and coalesce(' ~ reach ~ ' <= coalesce(state.last_position, state.subject.announced), true)' -%}
-    {{- state_with(fields,
+    {{- row_with('state', fields,
         has_begun="state.has_begun or state.subject.action = 'message'",
         last_position=last_now,
         reference="case

@@ -1,10 +1,16 @@
 {% macro candidate_as_subject(event_fields) -%}
     {#-
         In the fold of int_resequencer__restarts, the candidate as it waits no longer (row event): stopped by a timer it stands just before
-        that, else just before the event, which may confirm it.
+        that, else just before the event, which may confirm it. Nulls come first in the order of moments.
     -#}
     {{- row_with('state.candidate', event_fields,
-        stands_at='case when state.stops_us <= event.came_at.us then ' ~ just_before_timer('state.stops_us') ~ ' else ' ~ just_before('event.came_at') ~ ' end',
+        stands_at="case
+            when state.stops_us <= event.came_at.us then named_struct(
+                'us', state.stops_us, 'ingest', -9223372036854775808, 'arrived_us', -9223372036854775808, 'intake', -9223372036854775808,
+                'place', cast(null as bigint)
+            )
+            else " ~ row_with('event.came_at', row_fields().moment, place='event.came_at.place - 1') ~ "
+        end",
         judged_as="case
             when coalesce(state.stops_us <= event.came_at.us, false) or event.action <> 'message' then 'refuted'
             when rules.linked_by = 'previous' then if(event.previous = state.candidate.position, 'opens', 'refuted')

@@ -6,7 +6,7 @@
     {%- set waits = 'coalesce(waiting.position > state.threshold, true)' -%}
     {%- set is_dropped = 'waiting.position between state.subject.position and state.subject.to_position and waiting.body_hash is not null and ' ~ waits -%}
     {%- set kept = 'filter(state.held, waiting -> not (' ~ is_dropped ~ '))' -%}
-    {{- state_with(fields,
+    {{- row_with('state', fields,
         held=kept,
         came='filter(state.came, number -> not exists(state.held, waiting -> waiting.position = number and ' ~ is_dropped ~ '))',
         reference='case

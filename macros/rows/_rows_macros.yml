@@ -1,49 +1,6 @@
 version: 2
 
 macros:
-  - name: aside
-    docs: {show: false}
-    description: "What an entry brings along (row aside), field by field, as SQL. What is not given is null."
-    arguments:
-      - name: state
-        type: string
-        description: "SQL of the state of a sequence (row sequence_state)."
-      - name: skipped
-        type: string
-        description: "SQL of a skipped range (row skipped_range)."
-      - name: last_key_value
-        type: string
-        description: "SQL of the last key, where keys are values."
-      - name: claim
-        type: string
-        description: "SQL of what identifies a message to claims (row claim)."
-      - name: filled_by
-        type: string
-        description: "SQL of the action that filled a number (skip or gap_fill)."
-      - name: was_met
-        type: string
-        description: "SQL of whether a filled number has arrived all the same."
-      - name: ready_at
-        type: string
-        description: "SQL of the moment at which a message was ready in an earlier run."
-      - name: release_position
-        type: string
-        description: "SQL of the place that it was given then."
-      - name: session_end_us
-        type: string
-        description: "SQL of when its session ends, in microseconds since 1970."
-      - name: baking_since_us
-        type: string
-        description: "SQL of since when its number bakes, where it has taken the place of another message."
-      - name: removed_at
-        type: string
-        description: "SQL of the moment at which it was dropped, or another message took its place before that."
-      - name: is_first_of_id
-        type: string
-        description: "SQL of whether its id had not come before for unique_ids; null: not asked yet."
-      - name: is_candidate
-        type: string
-        description: "SQL of whether an earlier run has left it waiting to be confirmed."
   - name: aside_with
     docs: {show: false}
     description: "What an entry brings along, as SQL: all its fields, of which those that are given by name change. aside_with(ends_at='null')."
@@ -114,19 +71,6 @@ macros:
       - name: batch_group
         type: optional[string]
         description: "SQL of the batch with which the row lies together. None: its own."
-  - name: ledger_row_of
-    docs: {show: false}
-    description: "One row that an entry writes to the ledger, as SQL: struct(row_kind, back, gap). An entry can write several."
-    arguments:
-      - name: row_kind
-        type: string
-        description: "SQL of what the row is: message, stand_in, gap, claim and so on."
-      - name: back
-        type: string
-        description: "For a stand-in, SQL of how many positions it lies below the entry. Null elsewhere."
-      - name: gap
-        type: string
-        description: "For a gap, SQL of the skipped range (row skipped_range). Null elsewhere."
   - name: message_struct
     docs: {show: false}
     description: "The contents of a message, which the ordering does not look at, as one struct column, SQL."
@@ -151,9 +95,6 @@ macros:
       - name: us
         type: string
         description: "SQL of the time in microseconds since 1970."
-  - name: new_state
-    docs: {show: false}
-    description: "The state of a sequence after this batch, as SQL over the columns of int_resequencer__sequence_states."
   - name: row_fields
     docs: {show: false}
     description: |
@@ -267,13 +208,6 @@ macros:
       - name: fields
         type: any
         description: "The names of its fields, in order."
-  - name: state_with
-    docs: {show: false}
-    description: "The state of an aggregate, as SQL: all its fields, of which those that are given by name change. state_with(fields, is_open='false')."
-    arguments:
-      - name: fields
-        type: list[string]
-        description: "The names of its fields, in order."
   - name: _row_fields
     docs: {show: false}
     description: "What row_fields returns, put together."
@@ -281,3 +215,10 @@ macros:
       - name: with_subscriptions
         type: bool
         description: "Whether runs are of routed messages."
+  - name: row_of
+    docs: {show: false}
+    description: "A new row of a type, as SQL: the fields that are given by name, null elsewhere. row_of('aside', filled_by='filled_by')."
+    arguments:
+      - name: row
+        type: string
+        description: "The name of the row type (row_fields)."

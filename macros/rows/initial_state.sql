@@ -4,9 +4,5 @@
     {%- for count in ['received_count', 'released_count', 'duplicate_count', 'late_count', 'settled_numbers', 'pending_count', 'last_position'] -%}
         {%- do values.update({count: '0'}) -%}
     {%- endfor -%}
-    {%- set fields = [] -%}
-    {%- for field in row_fields().sequence_state -%}
-        {%- do fields.append("'" ~ field ~ "', " ~ values.get(field, 'null')) -%}
-    {%- endfor -%}
-    {{- 'cast(named_struct(' ~ fields | join(', ') ~ ') as ' ~ row_type('sequence_state') ~ ')' -}}
+    {{- row_of('sequence_state', **values) -}}
 {%- endmacro %}

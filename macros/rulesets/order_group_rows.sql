@@ -12,15 +12,15 @@
           start_number    null: auto, or no sequence
           ttl_us          how long a claim is remembered
           delivers, is_reported, is_acknowledged, on_failure, max_attempts, retry_us, expire_us   as _delivery_setting has them
-          counts_arrivals  it has no keys, and leaves as it comes; only where one does
-          follows, restarts, begins_by_repeat, backward, forward, silence_us, within_us, max_gap, reopen_after_us, unique_us
+          counts_arrivals  it has no keys, and leaves as it comes
+          follows, max_gap  as _restart_setting has them
+          restarts, begins_by_repeat, backward, forward, silence_us, within_us, reopen_after_us, unique_us
                           as _restart_setting has them; only where one of the groups has any
           linked_by       as _link_setting has it; null: its messages say nothing of what they follow
           bake_periods    of bake_time: auto: which bake time was in force when; only where there is one
     -#}
     {%- set groups = order_groups(rulesets) -%}
     {%- set is_auto = groups.values() | selectattr('auto') | list | length > 0 -%}
-    {%- set counts = groups.values() | selectattr('counts_arrivals') | list -%}
     {%- set follows = groups.values() | selectattr('follows') | list + groups.values() | rejectattr('unique_us', 'none') | list -%}
     {%- set rows_ = [] -%}
     {%- for name in groups -%}
@@ -40,6 +40,8 @@
             'releases_repeats': 'true' if group.releases_repeats else 'false',
             'replaces': 'true' if group.replaces else 'false',
             'reopens': 'true' if group.reopens else 'false',
+            'follows': 'true' if group.follows else 'false',
+            'counts_arrivals': 'true' if group.counts_arrivals else 'false',
             'on_overflow': sql_text(group.on_overflow),
             'delivers': 'true' if group.delivers else 'false',
             'is_reported': 'true' if group.is_reported else 'false',
@@ -51,17 +53,14 @@
             'start_number': 'cast(' ~ ('null' if start is none else -1 - start if group.is_descending else start) ~ ' as bigint)',
             'step': 'cast(' ~ group.step ~ ' as bigint)',
         } -%}
-        {%- for field in ['bake_us', 'alarm_us', 'session_us', 'heartbeat_us', 'max_stand_ins', 'session_size', 'wrap_at', 'partial_us', 'start_after_us', 'ttl_us', 'expire_us', 'max_attempts', 'retry_us'] -%}
-            {%- do row.update({field: 'cast(' ~ (group[field] if group[field] is not none else 'null') ~ ' as bigint)'}) -%}
+        {%- for field in ['bake_us', 'alarm_us', 'session_us', 'heartbeat_us', 'max_stand_ins', 'session_size', 'wrap_at', 'partial_us', 'start_after_us', 'ttl_us', 'expire_us', 'max_attempts', 'retry_us', 'max_gap'] -%}
+            {%- do row.update({field: 'cast(' ~ (group[field] if group.get(field) is not none else 'null') ~ ' as bigint)'}) -%}
         {%- endfor -%}
-        {%- if counts -%}
-            {%- do row.update({'counts_arrivals': 'true' if group.counts_arrivals else 'false'}) -%}
-        {%- endif -%}
         {%- if follows -%}
-            {%- for field in ['follows', 'restarts', 'begins_by_repeat'] -%}
+            {%- for field in ['restarts', 'begins_by_repeat'] -%}
                 {%- do row.update({field: 'true' if group[field] else 'false'}) -%}
             {%- endfor -%}
-            {%- for field in ['backward', 'forward', 'silence_us', 'within_us', 'max_gap', 'reopen_after_us', 'unique_us'] -%}
+            {%- for field in ['backward', 'forward', 'silence_us', 'within_us', 'reopen_after_us', 'unique_us'] -%}
                 {%- do row.update({field: 'cast(' ~ (group[field] if group[field] is not none else 'null') ~ ' as bigint)'}) -%}
             {%- endfor -%}
         {%- endif -%}

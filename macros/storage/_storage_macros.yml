@@ -299,3 +299,13 @@ macros:
   - name: version_retention
     docs: {show: false}
     description: "How long Delta keeps files of old table versions (resequencer__keep_versions), as Delta writes intervals."
+  - name: due_moments
+    docs: {show: false}
+    description: "When what the last batch has carried falls due, as a query of one column: us, microseconds since 1970."
+    arguments:
+      - name: ledger
+        type: relation
+        description: "The ledger."
+      - name: last
+        type: dict[string, any]
+        description: "What previous_batch gives; not none."

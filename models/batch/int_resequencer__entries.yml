@@ -59,7 +59,7 @@ unit_tests:
         format: sql
         rows: |
           select
-              kind, order_group, 'g' as group_key, 1L as epoch, true as is_new, cast(number as bigint) as number, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value,
+              kind, order_group, 'g' as group_key, 1L as epoch, true as is_new, false as repeats_id, cast(number as bigint) as number, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value,
               case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 2L, 'place', 3L) end as came_at,
               outlet as rejection_outlet, named_struct('message_id', 'm', 'ruleset', 'orders') as message,
               named_struct(

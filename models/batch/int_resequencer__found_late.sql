@@ -57,7 +57,6 @@ there as (
 
 ),
 
-{% endif %}
 final as (
 
     select
@@ -66,7 +65,6 @@ final as (
         cast(null as bigint) as found_by,
         false as is_missed
     from routed
-    {% if batch.get('looks_back') %}
     left anti join positions on routed.intake = positions.intake
     union all
     select
@@ -78,8 +76,20 @@ final as (
         on there.intake = recorded.intake and there.fingerprint = recorded.fingerprint and there.copy = recorded.copy
     left join overlooked
         on there.intake = overlooked.intake and there.place = overlooked.place and there.equal_copy > overlooked.known_count
-    {% endif %}
 
 )
+{% else %}
+final as (
+
+    -- Nothing is looked at again.
+    select
+        *,
+        cast(null as string) as fingerprint,
+        cast(null as bigint) as found_by,
+        false as is_missed
+    from routed
+
+)
+{% endif %}
 
 select * from final

@@ -26,7 +26,7 @@ final as (
         came_at,
         rejection_outlet,
         {{ message_struct('arrived_us', 'rejection_detail') }} as message,
-        case when claim is not null then {{ aside(claim='claim') }} end as aside
+        case when claim is not null then {{ row_of('aside', claim='claim') }} end as aside
     from arriving
     union all
     select
@@ -49,7 +49,7 @@ final as (
         end as came_at,
         rejection_outlet,
         case when disposition in ('pending', 'left') then {{ message_struct('unix_micros(arrived_at)', 'detail') }} end as message,
-        {{ aside(
+        {{ row_of('aside',
             state='head', skipped='gap', last_key_value='last_key_value', claim='claim',
             filled_by="case when disposition = 'fill' then detail end", was_met="disposition = 'fill' and reason is not null",
             ready_at="case when is_ready then ready_at end", release_position='release_position', session_end_us='unix_micros(waits_until)',

@@ -120,7 +120,8 @@ final as (
 {% else %}
 final as (
 
-    select * from entries
+    select *, false as repeats_id
+    from entries
 
 )
 {% endif %}

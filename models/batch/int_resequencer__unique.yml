@@ -40,7 +40,7 @@ unit_tests:
           select
               'message' as kind, true as is_new, case id when 'o' then 'others' else 'unique' end as order_group, name as group_key, cast(null as string) as rejection_outlet,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as came_at,
-              named_struct('message_id', id) as message, {% raw %}{{ aside(is_first_of_id="case when id = 'c' then false end") }}{% endraw %} as aside
+              named_struct('message_id', id) as message, {% raw %}{{ row_of('aside', is_first_of_id="case when id = 'c' then false end") }}{% endraw %} as aside
           from values ('s', 'a', 1), ('t', 'a', 10), ('s', 'a', 11), ('s', 'b', 9), ('s', 'c', 2), ('s', 'o', 1), ('s', 'o', 2)
               as entries (name, id, at)
     expect:

@@ -12,7 +12,7 @@ with entries as (
 
 ),
 
-{% if _fills() or _has_resets() %}
+{% if _fills() or has_action('reset') %}
 filled as (
 
     select * from {{ ref('int_resequencer__filled') }}
@@ -40,7 +40,7 @@ added as (
         came_at,
         null as rejection_outlet,
         null as message,
-        {{ aside(filled_by='filled_by', was_met='false') }} as aside
+        {{ row_of('aside', filled_by='filled_by', was_met='false') }} as aside
     from filled
     union all
     select
@@ -54,7 +54,7 @@ added as (
         came_at,
         null as rejection_outlet,
         null as message,
-        {{ aside(state=initial_state('begins_at', arrived_us='came_at.us')) }} as aside
+        {{ row_of('aside', state=initial_state('begins_at', arrived_us='came_at.us')) }} as aside
     from ends_and_resets
     where action = 'reset'
 

@@ -36,23 +36,23 @@ of_messages as (
         facts.delivery_fact
     from courses
         lateral view explode(concat(
-            transform(coalesce(course.ended_attempts, array()), one -> {{ attempt_of(dict(of_message,
+            transform(coalesce(course.ended_attempts, array()), one -> {{ row_of('attempt', **dict(of_message,
                 fact="'attempt'", attempt='one.attempt', sent_us='one.sent.us', outcome='one.outcome', at_us='one.at.us', detail='one.report.input.detail',
                 input='one.report.input', input_intake='one.report.intake', input_place='one.report.place'
             )) }}),
             array_compact(array(
-                case when course.dead is not null then {{ attempt_of(dict(of_message,
+                case when course.dead is not null then {{ row_of('attempt', **dict(of_message,
                     fact="'dead_letter'", attempt='course.dead.attempt', sent_us='course.dead.sent.us', outcome="'failed'", at_us='course.dead.at.us',
                     detail='course.dead.report.input.detail', input='course.dead.report.input',
                     input_intake='course.dead.report.intake', input_place='course.dead.report.place'
                 )) }} end,
-                case when is_followed then {{ attempt_of(dict(of_message,
+                case when is_followed then {{ row_of('attempt', **dict(of_message,
                     fact="case when course.is_open then 'flight' else 'course' end", attempt='course.attempt', sent_us='course.sent.us',
                     course=course_to_carry
                 )) }} end,
                 followed.aside
             )),
-            transform(in_vain, report -> {{ attempt_of({
+            transform(in_vain, report -> {{ row_of('attempt', **{
                 'fact': "'rejected'", 'reason': "'no_attempt'", 'at_us': 'report.at_us', 'detail': "concat('nothing sent of ', report.input.message_id, ' waits for an outcome')",
                 'input': 'report.input', 'input_intake': 'report.intake', 'input_place': 'report.place',
             }) }})
@@ -100,7 +100,7 @@ of_actions as (
         cast(null as string) as raw_record,
         facts.delivery_fact
     from asked
-        lateral view explode(transform(actions, report -> {{ attempt_of({
+        lateral view explode(transform(actions, report -> {{ row_of('attempt', **{
             'fact': "case when array_contains(effects, report.moment) then 'applied' else 'rejected' end",
             'reason': "case when array_contains(effects, report.moment) then null when began_at < report.moment then 'not_applicable' else 'unknown_sequence' end",
             'detail': "case when array_contains(effects, report.moment) then null when began_at < report.moment then"

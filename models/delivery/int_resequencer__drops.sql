@@ -37,7 +37,7 @@ named as (
         reported.kind = 'action' and reported.record.action = 'drop' and reported.fault is null and not reported.is_later
         and order_groups.linked_by is null
         -- The fold that compares numbers with the highest does not know what waits behind a gap too large to be stood in for.
-        and not {{ '(order_groups.max_gap is not null and order_groups.max_stand_ins is not null)' if has_mode('follows') else 'false' }}
+        and not (order_groups.max_gap is not null and order_groups.max_stand_ins is not null)
 
 ),
 

@@ -36,7 +36,8 @@ unit_tests:
       - input: ref('int_resequencer__order_groups')
         format: sql
         rows: |
-          select order_group, cast(null as string) as linked_by, true as delivers, order_group = 'texts' as is_ranked, order_group = 'down' as is_descending, cast(start_number as bigint) as start_number, cast(step as bigint) as step
+          select order_group, cast(null as string) as linked_by, cast(null as bigint) as max_gap, cast(null as bigint) as max_stand_ins,
+              true as delivers, order_group = 'texts' as is_ranked, order_group = 'down' as is_descending, cast(start_number as bigint) as start_number, cast(step as bigint) as step
           from values ('tens', 3, 10), ('down', -9, 1), ('one', 1, 1), ('texts', null, 1) as order_groups (order_group, start_number, step)
     expect:
       format: csv

@@ -31,7 +31,7 @@ final as (
         on reported.order_group = order_groups.order_group and order_groups.delivers
     where
         -- Where counters wrap, a number alone does not say which is meant, but to what goes through the messages one after the other.
-        {{ '(order_groups.wrap_at is null or order_groups.follows)' if has_mode('follows') else 'order_groups.wrap_at is null' }}
+        (order_groups.wrap_at is null or order_groups.follows)
         and order_groups.linked_by is null
         and reported.kind = 'action' and reported.fault is null and not reported.is_later
         and reported.record.action in ('terminate', 'close', 'reset')

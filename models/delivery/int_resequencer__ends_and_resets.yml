@@ -54,7 +54,7 @@ unit_tests:
         rows: |
           select
               order_group, order_group <> 'words' as is_sequence, order_group <> 'follows_nothing' as delivers, cast(null as string) as linked_by, order_group = 'down' as is_descending,
-              cast(start_number as bigint) as start_number, cast(step as bigint) as step, case when order_group = 'wraps' then 100L end as wrap_at, 0L as wrap_to
+              cast(start_number as bigint) as start_number, cast(step as bigint) as step, case when order_group = 'wraps' then 100L end as wrap_at, 0L as wrap_to, false as follows
           from values ('tens', 10, 10), ('down', -9, 2), ('auto', null, 1), ('words', null, 1), ('wraps', 10, 10), ('follows_nothing', 10, 10)
               as order_groups (order_group, start_number, step)
     expect:

@@ -91,7 +91,7 @@ final as (
                 ) as {{ row_type('report') }})
             end,
             case
-                when is_aside then {{ attempt_of({
+                when is_aside then {{ row_of('attempt', **{
                     'fact': "case when is_later then 'input' else 'rejected' end", 'reason': 'case when is_later then kind else reason end', 'at_us': 'at_us',
                     'detail': 'detail', 'message_id': 'record.message_id', 'ruleset': 'ruleset', 'input': 'record', 'input_intake': 'intake', 'input_place': 'place',
                 }) }}

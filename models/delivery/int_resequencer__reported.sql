@@ -8,6 +8,7 @@
 -- depends_on: {{ ref('int_resequencer__batch') }}
 {%- set inputs = ref('resequencer__inputs') if has_inputs() else none %}
 {%- set batch = current_batch() %}
+{%- set intakes = intakes_of(batch, 'inputs', 'inputs') %}
 {%- set only = settings().rulesets[0].name if settings().rulesets | length == 1 else none %}
 with carried as (
 
@@ -37,15 +38,15 @@ taken_in as (
         inputs.intake,
         inputs.place,
         unix_micros({{ as_utc_timestamp('inputs.record.`at`') }}) as stated_us,
-        {{ 'intakes.clock_before' if batch.is_rebuild else 'cast(' ~ batch.previous_clock_us | tojson ~ ' as bigint)' }} as clock_before,
-        {{ 'inputs.intake <= ' ~ batch.inputs_from if batch.inputs_from is not none and not batch.is_rebuild else 'false' }} as is_old
+        {{ intakes.clock_before }} as clock_before,
+        inputs.intake <= {{ intakes.decided_to }} as is_old
     from {{ inputs }} as inputs
-    {{ clocks_before(batch, 'inputs', 'inputs') if batch.is_rebuild }}
+    {{ intakes.join }}
     where
         inputs.kind in ('delivery', 'action', 'unreadable')
         and inputs.intake <= {{ batch.inputs_to }}
         and ({{ is_request('inputs.record.message_id') }}) is distinct from true and {{ is_for_ledger('inputs') }}
-        and {{ '(inputs.intake > ' ~ batch.inputs_from ~ " or inputs.kind = 'action')" if batch.inputs_from is not none and not batch.is_rebuild else 'true' }}
+        and (inputs.intake > {{ intakes.decided_to }} or inputs.kind = 'action')
 
 ),
 {% else %}
@@ -57,15 +58,6 @@ taken_in as (
 
 ),
 {% endif %}
-
-stated as (
-
-    -- With what an earlier run left because it was later than its clock.
-    select * from taken_in
-    union all
-    select * from carried
-
-),
 
 timed as (
 
@@ -84,7 +76,7 @@ timed as (
             when kind = 'action' and record.action_id is not null then array(record.action_id)
             else array(cast(intake as string), cast(place as string))
         end as identity
-    from stated
+    from (select * from taken_in union all select * from carried) as stated
 
 ),
 
@@ -103,20 +95,22 @@ counted as (
 
 final as (
 
+    -- moment: at one time deliveries count before actions, and both before arrivals. What came too late for its time (was_late) counts
+    -- after all that was known before.
     select
-        kind,
-        record,
-        raw_record,
-        ruleset,
+        kind, record, raw_record, ruleset, intake, place, stated_us, at_us, was_late,
         case when record.ruleset is not null then {{ by_ruleset('order_group') }} end as named_group,
         case when names_sequence then {{ by_ruleset('order_group') }} end as order_group,
         case when names_sequence then coalesce(record.sequence_id, '') end as group_key,
-        intake,
-        place,
-        stated_us,
-        at_us,
-        was_late,
-        {{ moment_of_input() }} as moment,
+        named_struct(
+            'us', at_us,
+            'ingest', case
+                when was_late then 4611686018427387904 + 2 * shiftright(intake, 24) + case when kind = 'action' then 1 else 0 end
+                when kind = 'action' then -2305843009213693952 + shiftright(intake, 24)
+                else -4611686018427387904 + shiftright(intake, 24)
+            end,
+            'arrived_us', stated_us, 'intake', intake, 'place', place
+        ) as moment,
         coalesce(at_us > {{ batch.clock_us }}, false) as is_later,
         case
             when repeat = 1 then {{ input_fault() }}

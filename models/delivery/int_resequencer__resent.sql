@@ -8,7 +8,7 @@ with ledger as (
 
 ),
 
-{% if _resends() %}
+{% if settings().deliveries is not none and has_action('resend') %}
 reported as (
 
     select * from {{ ref('int_resequencer__reported') }}

@@ -1,6 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Which rows each entry writes to the ledger. One read of the verdicts gives them all. -#}
+{%- set no_gap = 'cast(null as ' ~ row_type('skipped_range') ~ ')' %}
 with explained as (
 
     select * from {{ ref('int_resequencer__explained') }}
@@ -60,15 +61,18 @@ final as (
         lateral view inline(
             case
                 when kind = 'message' and not is_anchor and stand_ins = 0 and mark is null and seen_as is null
-                    then array({{ ledger_row_of("'message'") }})
+                    then array(named_struct('row_kind', 'message', 'back', bigint(null), 'gap', {{ no_gap }}))
                 else filter(
                     concat(
-                        transform(array(stays_as, mark, stands_as, stood_as, seen_as), row_kind -> {{ ledger_row_of('row_kind') }}),
+                        transform(
+                            array(stays_as, mark, stands_as, stood_as, seen_as),
+                            row_kind -> named_struct('row_kind', row_kind, 'back', bigint(null), 'gap', {{ no_gap }})
+                        ),
                         transform(
                             case when is_released and stand_ins > 0 then sequence(1, stand_ins) else array() end,
-                            back -> {{ ledger_row_of("'stand_in'", back='back') }}
+                            back -> named_struct('row_kind', 'stand_in', 'back', bigint(back), 'gap', {{ no_gap }})
                         ),
-                        transform(gaps, gap -> {{ ledger_row_of("'gap'", gap='gap') }})
+                        transform(gaps, gap -> named_struct('row_kind', 'gap', 'back', bigint(null), 'gap', gap))
                     ),
                     one -> one.row_kind is not null
                 )

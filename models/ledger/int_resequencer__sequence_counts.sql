@@ -7,17 +7,10 @@ with verdicts as (
     -- them; was_kept: also if it was held for some time before it was found to be a repeat.
     select
         *,
-        {% if has_mode('linked_by') -%}
         coalesce(aside.link.first, position) as first_number,
         coalesce(is_in_line or aside.link.was_held, false) as was_kept,
         aside.link.covers,
         aside.link.ranges,
-        {% else -%}
-        position as first_number,
-        is_in_line as was_kept,
-        cast(null as bigint) as covers,
-        cast(null as array<{{ row_type('skipped_range') }}>) as ranges,
-        {% endif -%}
         kind = 'message' and (is_eligible or reason is distinct from 'duplicate') as counts
     from {{ ref('int_resequencer__verdicts') }}
     where is_ordered

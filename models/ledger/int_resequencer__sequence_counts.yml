@@ -124,6 +124,7 @@ unit_tests:
                       '{% raw %}{{ row_type('sequence_state') }}{% endraw %}'
                   ) end,
                   'last_key_value', cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}),
+                  'link', cast(null as {% raw %}{{ row_type('link') }}{% endraw %}),
                   'removed_at', case when reason = 'dropped' then named_struct('us', 40L) end
               ) as aside
           from (

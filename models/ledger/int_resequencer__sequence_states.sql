@@ -1,120 +1,31 @@
 {{ config(materialized='ephemeral') }}
 
 {#- How each sequence stands after this batch: what the next one carries on from. -#}
-with counted as (
+with closing as (
 
-    select * from {{ ref('int_resequencer__sequence_counts') }}
-
-),
-
-order_groups as (
-
-    select * from {{ ref('int_resequencer__order_groups') }}
+    select * from {{ ref('int_resequencer__closing') }}
 
 ),
 
-batch as (
+compared as (
 
-    select * from {{ ref('int_resequencer__batch') }}
-
-),
-
-threshold_ids as (
-
-    select * from {{ ref('int_resequencer__threshold_ids') }}
-
-),
-
-delivery_states as (
-
-    select * from {{ ref('int_resequencer__delivery_states') }}
-
-),
-
-numbered as (
-
-    -- With its order group, and in numbers as the ledger has them.
-    select
-        counted.*,
-        order_groups.kernel,
-        order_groups.is_ranked,
-        order_groups.is_descending,
-        order_groups.holds_whole,
-        order_groups.start_number,
-        order_groups.step,
-        coalesce(order_groups.alarm_us, case when counted.suspension is not null then order_groups.bake_us end) as suspends_after_us,
-        order_groups.heartbeat_us,
-        {{ 'order_groups.counts_arrivals or ' if has_mode('counts_arrivals') }}order_groups.wrap_at is not null as counts_on,
-        order_groups.max_stand_ins,
-        order_groups.ttl_us,
-        threshold_ids.message_ids,
-        order_groups.delivers,
-        delivery_states.delivery_state,
-        delivery_states.changed_us,
-        {{ number_at('counted.threshold', 'order_groups.step', 'order_groups.start_number') }} as threshold_number,
-        {{ number_at('counted.last.position', 'order_groups.step', 'order_groups.start_number') }} as last_number
-    from counted
-    inner join order_groups on counted.order_group = order_groups.order_group
-    left join threshold_ids
-        on
-            counted.sequence_key = threshold_ids.sequence_key
-            and counted.group_key = threshold_ids.group_key
-            and counted.epoch = threshold_ids.epoch
-            and counted.threshold = threshold_ids.position
-    left join delivery_states
-        on
-            counted.sequence_key = delivery_states.sequence_key
-            and counted.group_key = delivery_states.group_key
-            and counted.epoch = delivery_states.epoch
-
-),
-
-stated as (
-
-    -- With when the last number left, and with it the sequence as a whole, and the last place that its epochs have taken.
+    -- With the number that later ones are compared with (restart, max_gap).
     select
         *,
-        max(greatest(before.last_position, last_place)) over epochs_up_to_this as last_taken,
-        coalesce(max(before.given_up_places) over epochs_up_to_this, 0) + sum(given_up_now) over epochs_up_to_this as given_up_places,
-        least(
-            last_released_us,
-            last_claimed_us + coalesce(pmod(-last_claimed_us, heartbeat_us), 0),
-            case
-                when threshold_before >= last.position and not holds_whole
-                    then before.threshold_released_us + coalesce(pmod(-before.threshold_released_us, heartbeat_us), 0)
-            end
-        ) as final_us
-    from numbered
-    window epochs_up_to_this as (partition by sequence_key, group_key order by epoch)
-
-),
-
-closing as (
-
-    select
-        *,
-        coalesce(
-            before.closed_us, ended_us,
-            delivery_state.ended.moment.us,
-            case when pending_count = 0 then coalesce(before.restarted_us, restarted_us) end,
-            case
-                when delivers then delivery_state.completed_at.us
-                when
-                    threshold >= last.position
-                    and coalesce(final_us <= (select batch.clock_us from batch), true)
-                    and (not holds_whole or leaving_count = 0)
-                    then greatest(last.known_at.us, final_us)
-            end
-        ) as closed_us
-    from stated
+        case
+            when compared_with is null then greatest(before.reference, {{ number_at('highest_counted') }})
+            else {{ number_at('compared_with.position') }}
+        end as reference
+    from closing
 
 ),
 
 final as (
 
     -- One row per sequence and epoch. has_changed: something has come or left, or been reported of its deliveries.
+    -- Ranks mean nothing in the next run: there, the keys stand.
     select
-        * except (suspends_after_us, has_changed),
+        * except (suspends_after_us, has_changed, reference),
         has_changed or delivery_state is distinct from before.gate or (closed_us is null and changed_us > before.updated_us) as has_changed,
         coalesce(before.begins_at, start_number) as begins_at,
         {{ as_published(
@@ -122,8 +33,67 @@ final as (
         ) }} as next_number,
         coalesce({{ key_value_text('coalesce(last_key_value, before_last_key_value)') }}, cast({{ as_published('last_number') }} as string))
             as last_text,
-        {{ new_state() }} as state
-    from closing
+        named_struct(
+            'threshold', case when not is_ranked then threshold_number end,
+            'left_threshold', case when not is_ranked then greatest(before.left_threshold, {{ number_at('left_position') }}) end,
+            'threshold_released_us', -top.unreleased_us,
+            'threshold_ids', array_sort(array_distinct(concat(
+                case when threshold_before = threshold then coalesce(before.threshold_ids, array()) else array() end,
+                coalesce(message_ids, array())
+            ))),
+            'first_number', case
+                when is_ranked then null
+                when kernel = 'sessions' then least(before.first_number, first_ready)
+                else coalesce(before.first_number, before.begins_at, start_number, {{ number_at('first_ready') }})
+            end,
+            'lowest_held', case when not is_ranked then {{ number_at('lowest_held') }} end,
+            'highest_received', case when not is_ranked then greatest(
+                case
+                    when {{ number_at('highest_dropped') }} >= before.highest_received
+                        then case
+                            when threshold_before is not null then least(before.highest_received, {{ number_at('threshold_before') }})
+                        end
+                    else before.highest_received
+                end,
+                {{ number_at('highest_received') }}
+            ) end,
+            'last_number', case when not is_ranked then last_number end,
+            'last_us', last.known_at.us,
+            'last_ingest', last.known_at.ingest,
+            'last_arrived_us', last.known_at.arrived_us,
+            'last_intake', last.known_at.intake,
+            'last_place', last.known_at.place,
+            'received_count', coalesce(before.received_count, 0) + received_count,
+            'released_count', coalesce(before.released_count, 0) + released_count,
+            'duplicate_count', coalesce(before.duplicate_count, 0) + duplicate_count,
+            'late_count', coalesce(before.late_count, 0) + late_count,
+            'settled_numbers', coalesce(before.settled_numbers, 0) + settled_numbers,
+            'pending_count', pending_count,
+            'closed_us', closed_us,
+            'updated_us', greatest(before.updated_us, updated_us, closed_us, case when closed_us is null then changed_us end),
+            'newest_number', case when counts_on then coalesce(newest_position, before.newest_number) end,
+            'last_position', coalesce(last_taken, 0),
+            'given_up_places', nullif(given_up_places, 0),
+            'suspended_at', {{ number_at('suspension.from_position') }},
+            'suspended_by', {{ number_at('suspension.below_position') }},
+            'suspends_us', gap_seen_us + suspends_after_us,
+            'begins_at', before.begins_at,
+            'first_us', coalesce(before.first_us, first_us),
+            'gate', delivery_state,
+            'reference', {{ capped('reference', 'last_number') }},
+            'arrived_us', greatest(before.arrived_us, arrived_us),
+            'restarted_us', coalesce(before.restarted_us, restarted_us),
+            'bypassed_in_a_row', case
+                when kept_at is null then coalesce(before.bypassed_in_a_row, 0) + size(bypassed_at)
+                else size(filter(bypassed_at, moment -> moment > kept_at))
+            end,
+            'given_up_to', case when closed_us is not null then coalesce(before.given_up_to, {{ number_at('given_up_to') }}) end,
+            'pending_numbers', case when kernel = 'linked' then coalesce(pending_numbers, 0) end,
+            'skipped_count', case
+                when kernel = 'linked' then cast(size(filter(skipped, one -> one.state in ('skipped', 'forgotten'))) as bigint)
+            end
+        ) as state
+    from compared
 
 )
 

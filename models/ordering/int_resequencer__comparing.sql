@@ -11,18 +11,6 @@ with batch as (
 
 ),
 
-order_groups as (
-
-    select * from {{ ref('int_resequencer__order_groups') }}
-
-),
-
-acting as (
-
-    select * from {{ ref('int_resequencer__acting') }}
-
-),
-
 entries as (
 
     -- One row per entry of a sequence whose messages are read one after the other, with its newest epoch of earlier runs. Which entries
@@ -45,7 +33,8 @@ entries as (
         max(case when entries.is_ordered and entries.rejected_as is null and entries.kind = 'state' and entries.came_at is null then entries.epoch end)
             over (partition by entries.sequence_key, entries.group_key) as newest_state
     from {{ ref('int_resequencer__extended') }} as entries
-    inner join order_groups on entries.order_group = order_groups.order_group and order_groups.follows
+    inner join {{ ref('int_resequencer__order_groups') }} as order_groups
+        on entries.order_group = order_groups.order_group and order_groups.follows
 
 ),
 
@@ -87,21 +76,45 @@ numbered as (
         coalesce(acting.failing, array()) as failing
     from gathered
     cross join batch
-    left join acting on gathered.sequence_key = acting.sequence_key
+    left join {{ ref('int_resequencer__acting') }} as acting on gathered.sequence_key = acting.sequence_key
     where size(gathered.events) > 0 or size(acting.events) > 0
 
 ),
 
 final as (
 
-    -- One row per sequence for which something has arrived, or was reported or asked: what has, in order, and where it stands.
+    -- One row per sequence for which something has arrived, or was reported or asked: what has, in order, and where it stands (row comparison).
     select
         sequence_key,
         group_key,
         newest_epoch,
         rules,
         array_sort(events) as events,
-        {{ before_the_events() }} as before
+        cast(struct(
+            stands.position,
+            stands.last_position,
+            held,
+            array(),
+            array(),
+            coalesce({{ position_of('stands.state.begins_at', 'rules.step') }}, rules.start_position),
+            case
+                when rules.restarts or rules.max_gap is not null
+                    then {{ capped(position_of("coalesce(stands.state.reference, case when stands.state.arrived_us is null then stands.state.highest_received end)", 'rules.step'), 'stands.last_position') }}
+                else stands.state.newest_number
+            end,
+            coalesce(stands.state.closed_us, case when stands.position >= stands.last_position then stands.state.threshold_released_us end),
+            has_begun,
+            coalesce(stands.state.gate.last_activity_us, stands.state.updated_us),
+            stands.state.arrived_us,
+            case
+                when rules.reopen_after_us is null then array()
+                else transform(filter(held, waiting -> waiting.body_hash is not null), waiting -> waiting.position)
+            end,
+            case when stands.state.closed_us is null then stands.position else {{ position_of('stands.state.highest_received', 'rules.step') }} end,
+            missing,
+            null, null, null,
+            failing
+        ) as {{ row_type('comparison') }}) as before
     from numbered
 
 )

@@ -8,7 +8,7 @@ with entries as (
 
 ),
 
-{% if _is_interrupted() %}
+{% if has_mode('max_stand_ins') or has_action('drop') %}
 -- computed once
 thrown_out as (
 
@@ -65,7 +65,7 @@ final as (
         bakes_from_us as bakes_us,
         case
             when removed is not null then {{ aside_with(removed_at='removed.removed_at') }}
-            when kind = 'state' and size(resumed) > 0 then {{ aside_with(state=state_with(row_fields().sequence_state, suspended_at='cast(null as bigint)', suspended_by='cast(null as bigint)')) }}
+            when kind = 'state' and size(resumed) > 0 then {{ aside_with(state=row_with('state', row_fields().sequence_state, suspended_at='cast(null as bigint)', suspended_by='cast(null as bigint)')) }}
             when resumes_at.us = bakes_from_us then {{ aside_with(resumes_at='resumes_at') }}
             else aside
         end as aside

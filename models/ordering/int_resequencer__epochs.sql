@@ -48,7 +48,7 @@ final as (
         * except (start_position, newest_epoch, openings, step),
         coalesce(max(case when kind = 'state' then {{ position_of('aside.state.begins_at') }} end) over whole_epoch, start_position) as start_position
     from counted
-    where kind <> 'state' or came_at is null or array_contains(openings, came_at){{ ' or stands_again' if has_mode('follows') }}
+    where kind <> 'state' or came_at is null or array_contains(openings, came_at) or stands_again
     window whole_epoch as (partition by sequence_key, group_key, epoch)
 
 )

@@ -36,7 +36,7 @@ unit_tests:
         format: sql
         rows: |
           select
-              kind, true as is_ordered, 1L as sequence_key, name as group_key, 'reopens' as order_group, id, cast(epoch as bigint) as epoch, 1L as start_position,
+              kind, true as is_ordered, 1L as sequence_key, name as group_key, 'reopens' as order_group, id, cast(epoch as bigint) as epoch, 1L as start_position, false as stands_again,
               case when at is not null then named_struct('us', at) end as came_at,
               case when kind = 'state' then named_struct('state', named_struct('begins_at', cast(begins_at as bigint))) end as aside
           from values

@@ -27,7 +27,7 @@ unit_tests:
       - input: ref('int_resequencer__order_groups')
         format: sql
         rows: |
-          select order_group, case order_group when 'wraps' then 16L when 'from_one' then 17L end as wrap_at, case order_group when 'from_one' then 1L else 0L end as wrap_to
+          select order_group, case order_group when 'wraps' then 16L when 'from_one' then 17L end as wrap_at, case order_group when 'from_one' then 1L else 0L end as wrap_to, false as follows
           from values ('wraps'), ('from_one'), ('plain') as order_groups (order_group)
       - input: ref('int_resequencer__numbered')
         format: sql

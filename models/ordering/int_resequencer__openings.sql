@@ -17,8 +17,10 @@
 {%- set fields = [
     'threshold', 'last_position', 'held', 'openings', 'begins_at', 'has_ended', 'has_begun', 'last_us', 'first_us', 'failing',
 ] %}
+{#- Groups of which more is followed message by message have a fold of their own: int_resequencer__restarts. -#}
+{%- set groups = order_groups().values() | rejectattr('follows') | list %}
 -- depends_on: {{ ref('int_resequencer__reopening') }}
-{% if _has_openings() %}
+{% if groups | selectattr('reopens') | list or (groups and has_action('reset')) %}
 with reopening as (
 
     select * from {{ ref('int_resequencer__reopening') }}
@@ -39,34 +41,34 @@ final as (
                 array('silence', 'bake', 'follow', 'open', 'accept', 'follow'),
                 before_event,
                 (state, phase) -> case
-                    when phase = 'silence' then {{ state_with(fields,
+                    when phase = 'silence' then {{ row_with('state', fields,
                         has_ended='state.has_ended or coalesce(event.came_at.us >= least(' ~ expires_us('state.last_us') ~ ', state.first_us + rules.partial_us), false)',
                         last_us="case when event.action <> 'fill' then greatest(state.last_us, event.came_at.us) else state.last_us end"
                     ) }}
-                    when phase = 'accept' and event.action in ('failing', 'settled') then {{ state_with(fields,
+                    when phase = 'accept' and event.action in ('failing', 'settled') then {{ row_with('state', fields,
                         failing="case when event.action = 'failing' and not state.has_ended then array_union(state.failing, array(event.subject)) else array_remove(state.failing, event.subject) end"
                     ) }}
                     when phase in ('open', 'accept') and event.action in ('failing', 'settled', 'asked') then state
-                    when phase = 'accept' and event.action = 'drop' then {{ state_with(fields,
+                    when phase = 'accept' and event.action = 'drop' then {{ row_with('state', fields,
                         held='filter(state.held, waiting -> not waiting.position between event.position and event.to_position)'
                     ) }}
-                    when phase in ('open', 'accept') and event.action in ('terminate', 'close') then {{ state_with(fields, has_ended='state.has_begun', failing='case when state.has_begun then slice(state.failing, 1, 0) else state.failing end') }}
-                    when phase = 'open' and event.action = 'reset' and state.has_begun then {{ state_with(fields,
+                    when phase in ('open', 'accept') and event.action in ('terminate', 'close') then {{ row_with('state', fields, has_ended='state.has_begun', failing='case when state.has_begun then slice(state.failing, 1, 0) else state.failing end') }}
+                    when phase = 'open' and event.action = 'reset' and state.has_begun then {{ row_with('state', fields,
                         threshold='cast(null as bigint)', last_position='cast(null as bigint)', held='slice(state.held, 1, 0)', begins_at='event.position', has_ended='false', failing='slice(state.failing, 1, 0)', first_us='cast(null as bigint)',
                         openings='array_append(state.openings, event.came_at)'
                     ) }}
                     when phase in ('open', 'accept') and event.action = 'reset' then state
-                    when phase = 'bake' then {{ state_with(fields, threshold="greatest(state.threshold, array_max(transform(filter(state.held, waiting -> waiting.bakes_us <= event.came_at.us), waiting -> waiting.position)))") }}
-                    when phase = 'follow' and is_contiguous then {{ state_with(fields, threshold="aggregate(
+                    when phase = 'bake' then {{ row_with('state', fields, threshold="greatest(state.threshold, array_max(transform(filter(state.held, waiting -> waiting.bakes_us <= event.came_at.us), waiting -> waiting.position)))") }}
+                    when phase = 'follow' and is_contiguous then {{ row_with('state', fields, threshold="aggregate(
                         array_sort(transform(state.held, waiting -> waiting.position)), state.threshold,
                         (threshold, position) -> case when position = coalesce(try_add(threshold, 1), case when threshold is null then state.begins_at end) then position else threshold end
                     )") }}
                     when phase = 'open' and reopens and (state.threshold >= state.last_position or state.has_ended) and not (event.is_refused or event.is_beyond or coalesce(event.position < start_position, false))
-                        then {{ state_with(fields,
+                        then {{ row_with('state', fields,
                             threshold='cast(null as bigint)', last_position='cast(null as bigint)', held='slice(state.held, 1, 0)', begins_at='start_position', has_ended='false', first_us='cast(null as bigint)',
                             openings='array_append(state.openings, event.came_at)'
                         ) }}
-                    when phase = 'accept' and not (event.is_refused or coalesce(event.position < state.begins_at, false)) then {{ state_with(fields,
+                    when phase = 'accept' and not (event.is_refused or coalesce(event.position < state.begins_at, false)) then {{ row_with('state', fields,
                         has_begun="state.has_begun or event.action = 'message'",
                         first_us="coalesce(state.first_us, case when event.action = 'message' then event.came_at.us end)",
                         last_position='coalesce(state.last_position, event.announced_last)',
@@ -79,7 +81,7 @@ final as (
                                 and coalesce(waiting.position <= coalesce(state.last_position, event.announced_last), true)
                         )"
                     ) }}
-                    when phase = 'accept' then {{ state_with(fields, has_begun='true', first_us="coalesce(state.first_us, case when event.action = 'message' then event.came_at.us end)") }}
+                    when phase = 'accept' then {{ row_with('state', fields, has_begun='true', first_us="coalesce(state.first_us, case when event.action = 'message' then event.came_at.us end)") }}
                     else state
                 end
             ),

@@ -34,7 +34,7 @@ unit_tests:
         rows: |
           select
               order_group, 'message' as kind, cast(position as bigint) as position, 1L as start_position, named_struct('linked_number', cast(linked_number as bigint)) as message,
-              {% raw %}{{ aside() }}{% endraw %} as aside
+              {% raw %}{{ row_of('aside') }}{% endraw %} as aside
           from values
               ('spans', 4, 6), ('wraps', 14, 1), ('points', 7, 4), ('points', 1, 0), ('counts_down', -8, 9), ('plain', 3, null)
               as entries (order_group, position, linked_number)

@@ -51,6 +51,7 @@ unit_tests:
               'contiguous' as kernel, 1L as sequence_key, name as group_key, 1L as epoch, true as is_ordered, kind, cast(position as bigint) as position,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as came_at,
               kind in ('message', 'fill') as is_first, in_line as is_in_line, cast(baked as bigint) as baked_us, cast(stand_ins as bigint) as stand_ins,
+              {% raw %}{{ moment_of_timer('cast(baked as bigint)') }}{% endraw %} as baked_at,
               cast(threshold as bigint) as threshold, case when name <> 'auto' then 1L end as start_position, cast(before as bigint) as released_before,
               named_struct('body', cast(null as string)) as message,
               case when kind = 'range' then named_struct(

@@ -117,7 +117,7 @@ final as (
     left join {{ ref('int_resequencer__noted') }} as noted on entries.sequence_key = noted.sequence_key
     where
         entries.is_ordered and (order_groups.reopens or acted.events is not null)
-        and {{ 'not order_groups.follows' if has_mode('follows') else 'true' }}
+        and not order_groups.follows
     group by
         entries.sequence_key, entries.group_key, entries.start_position,
         order_groups.kernel, order_groups.reopens, order_groups.expire_us, order_groups.alarm_us, order_groups.partial_us, order_groups.step

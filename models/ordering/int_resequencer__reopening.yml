@@ -37,7 +37,7 @@ unit_tests:
       - input: ref('int_resequencer__order_groups')
         format: sql
         rows: |
-          select order_group, 'contiguous' as kernel, order_group = 'reopens' as reopens, 1L as step, 9L as expire_us, 5L as alarm_us, 30L as partial_us
+          select order_group, 'contiguous' as kernel, order_group = 'reopens' as reopens, 1L as step, 9L as expire_us, 5L as alarm_us, 30L as partial_us, false as follows
           from values ('reopens'), ('closes') as order_groups (order_group)
       - input: ref('int_resequencer__ends_and_resets')
         format: sql

@@ -62,9 +62,9 @@ final as (
                     when kind = 'message' and not holds_whole and coalesce(bakes_us > ends_at.us, true) then ends_at
                 end"
             ) }}
-            when added = 'range' then {{ aside() }}
-            when start_position is null then {{ aside(state=initial_state('null', first_number=number_at('opening.begins_at'), threshold=number_at('try_subtract(opening.begins_at, 1)'))) }}
-            else {{ aside(state=initial_state(number_at('opening.begins_at'))) }}
+            when added = 'range' then {{ row_of('aside') }}
+            when start_position is null then {{ row_of('aside', state=initial_state('null', first_number=number_at('opening.begins_at'), threshold=number_at('try_subtract(opening.begins_at, 1)'))) }}
+            else {{ row_of('aside', state=initial_state(number_at('opening.begins_at'))) }}
         end as aside
     from spread
 
@@ -72,7 +72,10 @@ final as (
 {% else %}
 final as (
 
-    select * from placed
+    select
+        *,
+        false as stands_again
+    from placed
 
 )
 {% endif %}

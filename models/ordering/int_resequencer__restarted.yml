@@ -32,7 +32,7 @@ unit_tests:
               case when name = 'plain' then named_struct('us', 8L, 'ingest', 1L, 'arrived_us', 8L, 'intake', 1L, 'place', 8L) end as ends_at,
               9L as position, 9L as sequence_number, cast(null as bigint) as bakes_us, '' as dedupe_id, cast(null as string) as rejected_as,
               cast(null as struct<range_start: bigint, range_end: bigint, state: string, detected_us: bigint, blocking_us: bigint>) as skipped,
-              named_struct('body', 'b') as message, {% raw %}{{ aside() }}{% endraw %} as aside
+              named_struct('body', 'b') as message, {% raw %}{{ row_of('aside') }}{% endraw %} as aside
           from values ('fixed'), ('auto'), ('plain') as placed (name)
     expect:
       format: dict

@@ -50,42 +50,42 @@ final as (
                     (state, phase) -> case
                         when phase = 'resolve' and state.candidate is not null
                             and (coalesce(state.stops_us <= event.came_at.us, false) or event.action in ('message', 'terminate', 'close', 'reset'))
-                            then {{ state_with(fields, candidate=nothing, subject=candidate_as_subject(event_fields)) }}
-                        when phase = 'turn' then {{ state_with(fields, subject=row_with('event', event_fields, judged_as="case when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind') then 'confirmed' else event.judged_as end")) }}
-                        when phase = 'end' then {{ state_with(fields, subject=nothing, last_us=active_us,
+                            then {{ row_with('state', fields, candidate=nothing, subject=candidate_as_subject(event_fields)) }}
+                        when phase = 'turn' then {{ row_with('state', fields, subject=row_with('event', event_fields, judged_as="case when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind') then 'confirmed' else event.judged_as end")) }}
+                        when phase = 'end' then {{ row_with('state', fields, subject=nothing, last_us=active_us,
                             arrived_us="case when event.action = 'message' or (event.action = 'reset' and state.has_begun) then greatest(state.arrived_us, event.came_at.us) else state.arrived_us end",
                             stops_us='case when state.candidate is not null then least(
                                 state.candidate.came_at.us + rules.within_us, ' ~ completes_us() ~ ', case when ' ~ may_expire ~ ' then ' ~ expires_us(active_us) ~ ' end
                             ) end'
                         ) }}
                         when state.subject is null then state
-                        when phase = 'bake' then {{ state_with(fields, threshold=with_value(
+                        when phase = 'bake' then {{ row_with('state', fields, threshold=with_value(
                             'up_to', 'array_max(filter(state.held, waiting -> ' ~ moment_of_timer('waiting.bakes_us') ~ ' < state.subject.stands_at).first)',
                             'greatest(state.threshold, array_max(filter(state.held, waiting -> waiting.first <= up_to).position))'
                         )) }}
-                        when phase = 'follow' then {{ state_with(fields, threshold="aggregate(
+                        when phase = 'follow' then {{ row_with('state', fields, threshold="aggregate(
                             array_sort(transform(state.held, waiting -> struct(waiting.follows_from, waiting.position))), state.threshold,
                             (threshold, one) -> if(one.follows_from is null or one.follows_from <= if(threshold is null, state.begins_at, try_add(threshold, 1)), greatest(threshold, one.position), threshold)
                         )") }}
-                        when phase in ('expire', 'complete') then {{ state_with(fields, last_us='if(' ~ has_lasted ~ ', null, state.last_us)', ended_us='coalesce(state.ended_us, least(
+                        when phase in ('expire', 'complete') then {{ row_with('state', fields, last_us='if(' ~ has_lasted ~ ', null, state.last_us)', ended_us='coalesce(state.ended_us, least(
                             case when state.threshold >= state.last_position then least(' ~ completes_us() ~ ', state.subject.stands_at.us) end,
                             case when ' ~ has_lasted ~ ' and ' ~ may_expire ~ ' then ' ~ expires_us('state.last_us') ~ ' end
                         ))') }}
-                        when phase = 'number' then {{ state_with(fields, subject=row_with('state.subject', event_fields,
+                        when phase = 'number' then {{ row_with('state', fields, subject=row_with('state.subject', event_fields,
                             number="case when state.subject.action = 'message' then " ~ extended_number('state.subject.position', compared_with) ~ ' else state.subject.position end')) }}
-                        when phase = 'measure' then {{ state_with(fields, subject=row_with('state.subject', event_fields,
+                        when phase = 'measure' then {{ row_with('state', fields, subject=row_with('state.subject', event_fields,
                             announced='coalesce(case when state.subject.is_last then ' ~ reach ~ ' end, ' ~ as_total ~ ')',
                             is_refused='coalesce(' ~ reach ~ ' < state.begins_at or ' ~ reach ~ ' > state.last_position or (state.subject.is_last and ' ~ as_total ~ ' <> ' ~ reach ~ ')
                                 or if(state.subject.is_last, ' ~ reach ~ ', ' ~ as_total ~ ') <> state.last_position, false) or ' ~ is_beyond('state.subject.number', compared_with, 'rules.max_gap'),
                             is_too_far=is_beyond('state.subject.number', compared_with, 'rules.max_gap'),
                             opens=opened_by()
                         )) }}
-                        when phase = 'open' and state.subject.action in ('terminate', 'close') then {{ state_with(fields,
+                        when phase = 'open' and state.subject.action in ('terminate', 'close') then {{ row_with('state', fields,
                             ended_us='coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end)', failing='slice(state.failing, 1, 0)') }}
-                        when phase = 'open' and state.subject.opens = 'candidate' then {{ state_with(fields, candidate='state.subject', subject=nothing) }}
+                        when phase = 'open' and state.subject.opens = 'candidate' then {{ row_with('state', fields, candidate='state.subject', subject=nothing) }}
                         when phase = 'open' and state.subject.opens is not null then {{ begun_epoch(fields, event_fields) }}
                         when phase = 'accept' and state.subject.action = 'drop' and state.ended_us is null then {{ without_the_dropped(fields) }}
-                        when phase = 'accept' and state.subject.action in ('failing', 'settled') then {{ state_with(fields, failing="if(
+                        when phase = 'accept' and state.subject.action in ('failing', 'settled') then {{ row_with('state', fields, failing="if(
                             event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
                             array_union(state.failing, array(event.of_message)), array_remove(state.failing, event.of_message)
                         )") }}

@@ -17,7 +17,7 @@
 {%- set last_known = 'coalesce(state.last_position, event.announced_last)' %}
 {%- set is_beyond_end = 'coalesce(state.suspension.below_position > ' ~ last_known ~ ', false)' %}
 -- depends_on: {{ ref('int_resequencer__dropping') }}
-{% if _is_interrupted() %}
+{% if has_mode('max_stand_ins') or has_action('drop') %}
 with dropping as (
 
     select * from {{ ref('int_resequencer__dropping') }}
@@ -37,7 +37,7 @@ final as (
                 array('bake', 'move', 'follow', 'move', 'accept', 'follow', 'move', 'bake', 'move', 'follow', 'move'),
                 before_event,
                 (state, phase) -> case
-                    when phase = 'bake' and state.suspension is null and state.bakes_from_us <= event.came_at.us then {{ state_with(fields, reached=with_value(
+                    when phase = 'bake' and state.suspension is null and state.bakes_from_us <= event.came_at.us then {{ row_with('state', fields, reached=with_value(
                         'up_to', 'array_max(transform(filter(state.held, waiting -> waiting.bakes_us <= event.came_at.us), waiting -> waiting.position))',
                         "aggregate(
                             state.held,
@@ -50,13 +50,13 @@ final as (
                             end
                         )"
                     )) }}
-                    when phase = 'follow' and is_contiguous and get(state.held, 0).position = {{ next.format('state') }} then {{ state_with(fields, reached=with_value(
+                    when phase = 'follow' and is_contiguous and get(state.held, 0).position = {{ next.format('state') }} then {{ row_with('state', fields, reached=with_value(
                         'followed', 'aggregate(
                             state.held, state.threshold, (turn, waiting) -> case when waiting.position = coalesce(try_add(turn, 1), start_position) then waiting.position else turn end
                         )',
                         'struct(followed as threshold, case when state.suspension.below_position > followed then state.suspension end as suspension)'
                     )) }}
-                    when phase = 'move' and state.reached is not null then {{ state_with(fields,
+                    when phase = 'move' and state.reached is not null then {{ row_with('state', fields,
                         threshold='state.reached.threshold', suspension='state.reached.suspension', reached='cast(null as ' ~ row_type('reached') ~ ')',
                         held='filter(state.held, waiting -> coalesce(waiting.position > state.reached.threshold, true))',
                         bakes_from_us='array_min(transform(state.held, waiting -> case when coalesce(waiting.position > state.reached.threshold, true) then waiting.bakes_us end))',
@@ -69,7 +69,7 @@ final as (
                     when phase <> 'accept' then state
                     when event.action = 'drop' then case
                         when coalesce(event.came_at.us >= ends_us or event.came_at > restarted_at, false) or not exists(state.held, waiting -> {{ is_hit }}) then state
-                        else {{ state_with(fields,
+                        else {{ row_with('state', fields,
                             held='filter(state.held, waiting -> not (' ~ is_hit ~ '))',
                             removed="concat(state.removed, flatten(transform(
                                 filter(state.held, waiting -> " ~ is_hit ~ "),
@@ -79,7 +79,7 @@ final as (
                             resumed='case when state.suspension is not null then ' ~ and_now ~ ' else state.resumed end'
                         ) }}
                     end
-                    when event.action = 'claim' then {{ state_with(fields,
+                    when event.action = 'claim' then {{ row_with('state', fields,
                         threshold='greatest(state.threshold, event.position)',
                         held='filter(state.held, waiting -> coalesce(waiting.position > greatest(state.threshold, event.position), true))'
                     ) }}
@@ -88,8 +88,8 @@ final as (
                         is_contiguous and event.announced_last is null and event.position = {{ next.format('state') }}
                         and coalesce(event.position <= state.last_position, true) and coalesce(event.came_at.us < ends_us, true)
                         and coalesce(get(state.held, 0).position > try_add(event.position, 1), true)
-                        then {{ state_with(fields, threshold='event.position') }}
-                    else {{ state_with(fields,
+                        then {{ row_with('state', fields, threshold='event.position') }}
+                    else {{ row_with('state', fields,
                         last_position=last_known,
                         bakes_from_us='least(state.bakes_from_us, event.bakes_us)',
                         suspension='case when not ' ~ is_beyond_end ~ ' then state.suspension end',

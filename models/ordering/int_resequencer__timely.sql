@@ -11,18 +11,15 @@ with starting as (
 baking as (
 
     -- One row per entry, with the moment at which it has baked; without a bake time of its own (T = 0) that is its own.
+    -- All that an epoch holds bakes as its sender begins again (closes_at); what too large a gap has kept, as that is filled (resumes_at).
     select
         *,
-        {% if bakes_at_arrivals() -%}
-        -- Of an epoch that ends as its sender begins again, all that is held bakes then; what a gap too large had kept, once that is filled.
         coalesce(
             case when is_eligible and coalesce(position <= last.position, true) then aside.closes_at end,
             case when aside.resumes_at.us = bakes_us then aside.resumes_at end,
-            case when bakes_us = came_at.us then came_at end, {{ moment_of_timer('bakes_us') }}
+            case when bakes_us = came_at.us then came_at end,
+            {{ moment_of_timer('bakes_us') }}
         ) as bakes_at
-        {%- else -%}
-        coalesce(case when bakes_us = came_at.us then came_at end, {{ moment_of_timer('bakes_us') }}) as bakes_at
-        {%- endif %}
     from starting
 
 ),
@@ -56,10 +53,8 @@ judged as (
         is_eligible and earlier_position is distinct from position as is_first,
         is_eligible and kind = 'message' and earlier_message is distinct from position as is_first_to_come,
         is_eligible and coalesce(above_baked_at < came_at, false) and coalesce(position > threshold, true) as is_late,
-        least(above_baked_at.us, {{ 'bakes_at.us' if bakes_at_arrivals() else 'bakes_us' }}) as baked_us,
-        {% if bakes_at_arrivals() -%}
+        least(above_baked_at.us, bakes_at.us) as baked_us,
         least(above_baked_at, bakes_at) as baked_at,
-        {% endif -%}
         least(above_came_us, case when is_reaching then coalesce(aside.baking_since_us, came_at.us) end) as gap_seen_us
     from compared
 

@@ -17,6 +17,8 @@ models:
           Whether something above it had baked when it arrived. Never set at or below the threshold: what is there has been judged in an earlier run.
       - name: is_in_line
         description: Whether it can still be released in order. It is first, not late, and above the threshold.
+      - name: baked_at
+        description: The moment at which it or a higher number has baked. Null if none ever does.
       - name: baked_us
         description: >
           When the first entry at or above it has baked, in microseconds since 1970. Null if nothing at or above it ever bakes.
@@ -41,7 +43,8 @@ unit_tests:
           select
               'contiguous' as kernel, 1L as sequence_key, name as group_key, 1L as epoch, kind, id, position, height,
               named_struct('us', at, 'ingest', 1L, 'arrived_us', at, 'intake', 1L, 'place', place) as came_at,
-              bakes_us, '' as dedupe_id, is_eligible, is_reaching, threshold, named_struct('baking_since_us', cast(null as bigint), 'was_met', id = 'met') as aside
+              bakes_us, '' as dedupe_id, is_eligible, is_reaching, threshold, cast(null as struct<position: bigint>) as last,
+              {% raw %}{{ row_of('aside', was_met="id = 'met'") }}{% endraw %} as aside
           from (
               select
                   name, kind, id, cast(position as bigint) as position, cast(position as bigint) as height, cast(at as bigint) as at, cast(place as bigint) as place,
@@ -75,7 +78,8 @@ unit_tests:
           union all
           select
               'sorted', 1L, 'other_kernel', 1L, 'message', 'other', 1L, 1L,
-              named_struct('us', 1L, 'ingest', 1L, 'arrived_us', 1L, 'intake', 1L, 'place', 1L), 1L, '', true, true, cast(null as bigint), named_struct('baking_since_us', cast(null as bigint), 'was_met', false)
+              named_struct('us', 1L, 'ingest', 1L, 'arrived_us', 1L, 'intake', 1L, 'place', 1L), 1L, '', true, true, cast(null as bigint), null,
+              {% raw %}{{ row_of('aside') }}{% endraw %}
     expect:
       format: csv
       rows: |

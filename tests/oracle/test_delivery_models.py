@@ -161,7 +161,7 @@ def rebuilt(sequence: Sequence) -> Sequence:
 
 
 def moment_of(row: dict[str, Any]) -> tuple[int, ...]:
-    """As the macro moment_of_input has it."""
+    """As int_resequencer__reported has it."""
     is_action, ingest = "action" in row, row["intake"] >> 24
     high = 2**62 + 2 * ingest + is_action if row["was_late"] else -(2**61 if is_action else 2**62) + ingest
     return row["at_us"], high, row["stated_us"], row["intake"], row["place"]
@@ -262,16 +262,25 @@ class Runs:
         self.spark, self.population, self.clocks = spark, population, clocks
         self.by_name = {s.name: s for s in population}
         self.jinja = environment(
-            has_mode=lambda field: field in ("delivers", "expire_us"), _has_epochs=lambda: False, _resends=lambda: True,
-            ledger_relation=lambda: "ledger",
+            has_mode=lambda field: field in ("delivers", "expire_us"), _has_epochs=lambda: False, has_action=lambda _: True,
+            ledger_relation=lambda: "ledger", settings=lambda: {"deliveries": "reported"},
         )  # fmt: skip
         spark.createDataFrame(
             [
-                dict(g, delivers=True, is_reported=True, reopens=False, bake_us=None, max_stand_ins=None)
+                dict(
+                    g,
+                    delivers=True,
+                    is_reported=True,
+                    reopens=False,
+                    bake_us=None,
+                    max_stand_ins=None,
+                    linked_by=None,
+                )
                 for g in GROUPS
             ],
             "order_group string, is_acknowledged boolean, on_failure string, max_attempts bigint, retry_us bigint, expire_us bigint,"
-            " alarm_us bigint, max_stand_ins bigint, bake_us bigint, reopens boolean, delivers boolean, is_reported boolean",
+            " alarm_us bigint, max_stand_ins bigint, bake_us bigint, reopens boolean, delivers boolean, is_reported boolean,"
+            " linked_by string",
         ).createOrReplaceTempView("int_resequencer__order_groups")
         attempt, state = type_of(self.jinja, "attempt"), type_of(self.jinja, "delivery_state")
         self.input_type = type_of(self.jinja, "input")

@@ -222,7 +222,7 @@ MUTATIONS = {
     ),
     "numbers of earlier runs are not counted": Mutation(
         "plain",
-        "macros/rows/new_state.sql",
+        "models/ledger/int_resequencer__sequence_states.sql",
         "coalesce(before.settled_numbers, 0) + settled_numbers",
         "settled_numbers",
         runs=2,
