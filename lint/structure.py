@@ -32,40 +32,24 @@ from jinja2 import nodes
 
 ROOT = Path(__file__).resolve().parents[1]
 
-
-@dataclass(frozen=True)
-class Limit:
-    """How much of the core there may be: what it began with, or what one more mode adds."""
-
-    name: str
-    branches: int = 1
-    macros: int = 1
-    lines: int = 40
-
-
-# A new mode adds one line here, by name: `Limit("message_box")`.
-LIMITS = (
-    Limit("base", branches=80, macros=40, lines=1200),
-    *(Limit(mode) for mode in ("message_box", "arrival", "replace")),
-    *(Limit(mode) for mode in ("start_after", "max_ahead", "both_ways", "newest")),
-    # What is dropped is found first, and taken out where it would leave; what left in part has ended, too.
-    *(Limit(mode, branches=2) for mode in ("drop", "partial_after")),
-    # With subscriptions the ledger has no contents of messages.
-    Limit("contents_once", branches=2, macros=0),
-    # Whether a gap too large to be stood in for is filled is found out where what is dropped is; what waits
-    # in that fold is a macro.
-    Limit("filled_gap", branches=0, macros=3),
-    # What is reported of a sequence tells, before all else, whether it had ended by silence.
-    Limit("reported_silence", branches=2),
-    # Its fold is written in macros, phase by phase.
-    Limit("restart", branches=18, macros=13, lines=250),
-    Limit("unique_ids", branches=2, macros=0),
-    # A kernel of its own, of four steps; its fold is written in macros.
-    Limit("link", branches=7, macros=4, lines=110),
-    # What the fold of restarts goes with: spans and pointers, drops, suspended sequences.
-    *(Limit(mode, branches=0) for mode in ("linked_restart", "dropped_highest")),
-    Limit("suspended_silence"),
+# What the core may have without the later modes, and what each of those adds.
+BASE = {"branches": 80, "macros": 40, "lines": 1200}
+PER_MODE = {"branches": 1, "macros": 1, "lines": 40}
+# A new mode adds its name here: the setting or action that asks for it.
+LATER_MODES = (
+    *(
+        "ordered subscriptions",
+        "key_type: arrival",
+        "failover",
+        "duplicates: replace",
+        "drop",
+        "partial_after",
+    ),
+    *("start_after", "wrap_to", "max_ahead", "order by part of a key", "as_of: newest"),
+    *("restart", "max_gap", "reopen_after", "unique_ids", "span_to", "previous"),
+    "gap_fill and skip of a gap that suspends",
 )
+LIMITS = {name: base + PER_MODE[name] * len(LATER_MODES) for name, base in BASE.items()}
 # Lines of the longest file of the core.
 LONGEST_FILE = 130
 
@@ -551,14 +535,14 @@ class Project:
             Row(
                 "branches of Jinja in the core",
                 sum(branches.values()),
-                sum(limit.branches for limit in LIMITS),
+                LIMITS["branches"],
                 tuple(f"{self.shown(path)}: {branches[path]}" for path in most if branches[path]),
             ),
-            Row("macros in the core", len(self.core_macros), sum(limit.macros for limit in LIMITS)),
+            Row("macros in the core", len(self.core_macros), LIMITS["macros"]),
             Row(
                 "lines of macros in the core",
                 sum(lines[path] for path in macro_files),
-                sum(limit.lines for limit in LIMITS),
+                LIMITS["lines"],
             ),
             Row(
                 "lines of the longest file of the core",

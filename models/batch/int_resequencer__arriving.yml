@@ -63,7 +63,8 @@ unit_tests:
           begins_anew: false, is_idle: false, is_rebuild: true, has_closed: false}
         ledger_relation: >
           (
-              select 'batch' as disposition, named_struct('number', cast(number as bigint), 'arrivals_from', cast(from as bigint), 'arrivals_to', cast(to as bigint), 'previous_clock', timestamp_micros(clock)) as batch
+              select 'batch' as disposition, named_struct('number', cast(number as bigint), 'arrivals_from', cast(from as bigint), 'arrivals_to', cast(to as bigint),
+                  'previous_clock', timestamp_micros(clock), 'clock', timestamp_micros(70)) as batch
               from values (6, null, 10, null), (7, 10, 20, 50) as batches (number, from, to, clock)
           )
       vars:
