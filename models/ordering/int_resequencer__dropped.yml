@@ -20,6 +20,7 @@ unit_tests:
       Times in microseconds. dropped: 3 is dropped at 6, and the sequence, which was suspended behind 1, goes on: 5 would have baked at 4. The second message of 3 came afterwards. 1 had left. The state is suspended no more.
       filled: 10 suspended the sequence at 11, until 20. 3, below the gap, had its turn at 11; what came for a number of it bakes as any other. suspended: still, since an earlier run.
     overrides:
+      macros: {has_action: true}
       vars:
         resequencer__policies: []
         resequencer__rulesets: [{name: orders}]

@@ -27,6 +27,7 @@ unit_tests:
       Start 1, bake time 10, times in microseconds. waits: 1 has left, 3 waits, and is dropped with its repeat; what comes again later is a new one. baked: 3 had baked at 12. replaces: the newest is dropped.
       suspended: 9 is too far above to be stood in for, so the sequence waits from 12 on, until 9 is dropped. filled: so does this one, and a smaller gap has baked above, until 3 has come, at 16. beyond: 9 turns out to lie above the last number. last: 5 lies above the last number when it is dropped.
     overrides:
+      macros: {has_action: true}
       vars:
         resequencer__policies: []
         resequencer__rulesets: [{name: orders}]
