@@ -50,7 +50,7 @@ resequencer:
         # steps, and does not take each row through each step by itself. Java's option for it stands above.
         spark.sql.codegen.hugeMethodLimit: "65535"
         spark.sql.codegen.maxFields: "5000"
-        # A run compiles some hundred classes, each task asks for them again: with room for 100 they would be compiled again, too.
+        # A run compiles some hundred classes, and each task asks for them: with room for 100 they would be compiled again.
         spark.sql.codegen.cache.maxEntries: "2000"
         # Times as numbers, not as 12 bytes each: a quarter of the time of writing a ledger.
         spark.sql.parquet.outputTimestampType: TIMESTAMP_MICROS

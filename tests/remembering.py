@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from dbt_common.behavior_flags import BehaviorFlagRendered
 from dbt_common.clients.jinja import MacroFuzzEnvironment
 from dbt_common.dataclass_schema import dbtClassMixin
 from dbt_common.tests import enable_test_caching
@@ -16,6 +17,8 @@ from dbt_common.tests import enable_test_caching
 def remember_what_texts_give() -> None:
     """From now on, in this process."""
     enable_test_caching()  # as for dbt's own tests: the blocks of a file, and what a macro calls
+    # For each command dbt finds out which module has named each of its flags, by looking through all modules for every frame.
+    BehaviorFlagRendered._default_source = staticmethod(lambda: "dbt")  # type: ignore[method-assign]
     parse = MacroFuzzEnvironment._parse
     trees: dict[Any, Any] = {}
 

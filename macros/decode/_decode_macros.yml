@@ -265,7 +265,7 @@ macros:
         description: "An expression of resequencer__columns."
   - name: has_fraction
     docs: {show: false}
-    description: "SQL condition: a JSON text has a number with a fraction or an exponent, which Spark's reader would write again."
+    description: "SQL condition: a JSON text has a number with a fraction or an exponent, which Spark's reader would reformat."
     arguments:
       - name: text
         type: string
@@ -344,7 +344,7 @@ macros:
     description: "The character that stands before a number in what exact_record gives."
   - name: numbers_to_mark
     docs: {show: false}
-    description: "SQL of whether a JSON text has a number that Spark would write again, so that it has to be marked to be read as it was sent."
+    description: "SQL of whether a JSON text has a number that Spark would reformat, so that it has to be marked to be read as it was sent."
     arguments:
       - name: text
         type: string

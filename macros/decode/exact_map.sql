@@ -1,6 +1,6 @@
 {% macro exact_map(text) -%}
     {#-
-        A JSON object in a text as a map of texts, as SQL, with each number as it was sent: where Spark would write one again, the numbers are
+        A JSON object in a text as a map of texts, as SQL, with each number as it was sent: where Spark would reformat one, the numbers are
         marked and made texts before it reads. Null where it is no object.
     -#}
     case

@@ -1,7 +1,7 @@
 {% macro needs_exact_reading(fields) -%}
     {#-
         Whether a record has something that Spark's reader of structs would change or miss, as SQL over `record`, `_json` and `_lower`:
-        a number with a fraction or an exponent, which it writes again by way of a double, or (a field being null) a name that
+        a number with a fraction or an exponent, which it reformats by way of a double, or (a field being null) a name that
         differs from ours in case only. Such records are rare and read once more, by exact_record.
     -#}
     {%- set names = text_names(fields) -%}

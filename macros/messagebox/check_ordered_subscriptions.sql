@@ -26,7 +26,7 @@
             {%- do setting_error(
                 'resequencer__subscriptions ' ~ name ~ '.ordered',
                 'is ' ~ ('new' if name in ordered else 'gone') ~ ', and messages have been routed to this subscription',
-                'as before, and another subscription with a name of its own; or --full-refresh with resequencer__route_by: newest, which routes all of history by the subscriptions of now'
+                'keep it as before, and add another subscription with a name of its own; or --full-refresh with resequencer__route_by: newest, which routes all of history by the subscriptions of now'
             ) -%}
         {%- endif -%}
     {%- endfor -%}
@@ -35,7 +35,7 @@
             {%- do setting_error(
                 'resequencer__subscriptions',
                 'no longer has the ordered subscription ' ~ name ~ ', and messages that it has got are not in the ledger yet',
-                'as before for one run; then remove it'
+                'keep it as before for one run; then remove it'
             ) -%}
         {%- endif -%}
     {%- endfor -%}

@@ -13,7 +13,7 @@
     {%- set checked = settings() -%}
     {%- do warn_of_unscoped_properties(forwarding_rules()) -%}
     {%- if checked.batch is not none and flags.WHICH in ['run', 'build'] -%}
-        {%- do setting_error('resequencer__batch', 'is set in a run, which decides a new batch', 'left out; it is for dbt show and dbt compile') -%}
+        {%- do setting_error('resequencer__batch', 'is set in a run, which decides a new batch', 'leave it out; it is for dbt show and dbt compile') -%}
     {%- endif -%}
     {%- if execute -%}
         {%- do check_file_format() -%}

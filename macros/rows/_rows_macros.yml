@@ -157,10 +157,10 @@ macros:
       after this batch, as the fold of restarts has found it. is_first_of_id: its id has not come for unique_ids. is_candidate: an earlier run left it waiting to be confirmed. ends_at: when its epoch ends because its sender begins again; closes_at:
       likewise, of what leaves then at the latest. resumes_at: of what bakes as a suspension ends, when that does.
 
-      waiting: a message that waits for its turn, in the fold of what operators drop; others: what repeated it, or what it replaced.
+      waiting: a message that is not ready yet, in the fold of what operators drop; others: what repeated it, or what it replaced.
       removed: what that fold takes out of the ordering, and why. suspension: the gap that suspends a sequence, from its first position to
       the one that waits above it. resumed: when a suspension ended, from where on the sequence had waited, and since when. reached: how far
-      the turn has come in that fold, and the gap that stops it there.
+      the threshold has come in that fold, and the gap that stops it there.
 
       event: what the fold in int_resequencer__restarts reads: a message, a number that is filled, what an operator does, an outcome, the clock. Of what
       the fold finds out: stands_at: when it counts; judged_as: refuted or opens of a candidate, confirmed of what is of the epoch that has
@@ -171,13 +171,13 @@ macros:
       failing: the messages whose failed deliveries are not settled.
 
       held: a message, or a filled number, that waits in that fold. It covers the positions from first to position, and follows once all below
-      follows_from has had its turn (null: at once). body_hash, came_us: null of a filled number.
+      follows_from is ready (null: at once). body_hash, came_us: null of a filled number.
 
       link: of a message that says what it follows (span_to, previous): which of the two (linked_by); the first number that it covers; the number
       up to which all has to have left or been given up (needs); and of what the fold in int_resequencer__linked finds out why it is bypassed
       (reason), how many numbers it settles, how many it covers that nothing below it does, and beside the anchor the ranges given up (ranges).
 
-      linked: how a sequence stands in that fold. threshold, threshold_us: the highest number that has had its turn, and when. follows_to: up to where
+      linked: how a sequence stands in that fold. threshold, threshold_us: the highest number that is ready, and since when. follows_to: up to where
       things follow. held: linked_message, what waits. findings: what is to be said of single messages (row finding; was_held: it was held before it was
       found to be a repeat). by_clock: what was given up by the clock.
 

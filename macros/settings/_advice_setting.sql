@@ -5,7 +5,7 @@
     -#}
     {%- set costs = ['late_cost', 'wait_cost'] | select('in', entry) | list -%}
     {%- for field in ['target_late_rate', 'target_confidence'] if costs and field in entry -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ costs[0] ~ ', and there is one way to choose a bake time', 'left out, to advise the cheapest bake time; or leave the costs out') -%}
+        {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ costs[0] ~ ', and there is one way to choose a bake time', 'leave it out, to advise the cheapest bake time; or leave the costs out') -%}
     {%- endfor -%}
     {%- if costs | length == 1 -%}
         {%- set missing = ['late_cost', 'wait_cost'] | reject('in', entry) | first -%}

@@ -6,7 +6,7 @@
     {%- set bounds = ['bake_time_min', 'bake_time_max', 'bake_time_initial'] -%}
     {%- if entry.get('bake_time') != 'auto' -%}
         {%- for field in bounds if field in entry -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set without bake_time: auto', 'left out; or give bake_time: auto, to take what is advised') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set without bake_time: auto', 'leave it out; or give bake_time: auto, to take what is advised') -%}
         {%- endfor -%}
         {%- do return(none) -%}
     {%- endif -%}

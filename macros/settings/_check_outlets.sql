@@ -30,7 +30,7 @@
             {%- set name = ruleset.outlets[outlet] -%}
             {%- set capacity = _outlet_capacity(capacities, name) -%}
             {%- if capacity is none -%}
-                {%- do setting_error(setting ~ ' ' ~ ruleset.name ~ '.partition', 'is a share of the outlet ' ~ name ~ ', which has no capacity', 'left out; or give the outlet a capacity') -%}
+                {%- do setting_error(setting ~ ' ' ~ ruleset.name ~ '.partition', 'is a share of the outlet ' ~ name ~ ', which has no capacity', 'leave it out; or give the outlet a capacity') -%}
             {%- endif -%}
             {%- if partition_queue(ruleset, outlet) not in queues -%}
                 {%- do queues.append(partition_queue(ruleset, outlet)) -%}

@@ -8,7 +8,7 @@
         {%- do setting_error(setting ~ '.type', 'is claim without messages that bake', 'sort; or give a bake_time, and a key_type of which only the order is known, such as long') -%}
     {%- endif -%}
     {%- if entry.get('time_to_live') is not none and type != 'claim' -%}
-        {%- do setting_error(setting ~ '.time_to_live', 'is set for a ruleset that claims nothing', 'left out; or give type: claim') -%}
+        {%- do setting_error(setting ~ '.time_to_live', 'is set for a ruleset that claims nothing', 'leave it out; or give type: claim') -%}
     {%- endif -%}
     {%- do return({
         'is_claim': type == 'claim',

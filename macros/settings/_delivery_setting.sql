@@ -18,7 +18,7 @@
     {%- set max_attempts = _integer_setting(setting ~ '.max_attempts', entry.max_attempts, 1, 1000) if entry.get('max_attempts') is not none else 1 -%}
     {%- set retry_us = duration_us(setting ~ '.retry_after', entry.retry_after) if entry.get('retry_after') is not none else 0 -%}
     {%- if retry_us > 0 and max_attempts == 1 -%}
-        {%- do setting_error(setting ~ '.retry_after', 'is ' ~ entry.retry_after ~ ', but nothing is tried again', 'left out; or give max_attempts, of at least 2') -%}
+        {%- do setting_error(setting ~ '.retry_after', 'is ' ~ entry.retry_after ~ ', but nothing is tried again', 'leave it out; or give max_attempts, of at least 2') -%}
     {%- endif -%}
     {%- if retry_us > 0 and retry_us * 2 ** (max_attempts - 2) > duration_us(setting, '36500d') -%}
         {%- do setting_error(setting ~ '.retry_after', 'is ' ~ entry.retry_after ~ ', doubled up to attempt ' ~ max_attempts ~ ': more than 36500d', 'shorter; or give fewer max_attempts') -%}
@@ -28,12 +28,12 @@
         {%- do given.append(field) -%}
     {%- endfor -%}
     {%- for field in given if not delivers -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is ' ~ entry[field] ~ ', but nothing says what has been delivered', 'left out; or give resequencer__deliveries, where outcomes come in') -%}
+        {%- do setting_error(setting ~ '.' ~ field, 'is ' ~ entry[field] ~ ', but nothing says what has been delivered', 'leave it out; or give resequencer__deliveries, where outcomes come in') -%}
     {%- endfor -%}
     {%- for field in ['hold', 'session_timeout'] if given and entry.get(field) is not none -%}
         {%- do setting_error(
             setting ~ '.' ~ given[0], 'is set together with ' ~ field ~ ', which releases many messages at one moment',
-            'left out; or leave ' ~ field ~ ' out'
+            'leave it out; or leave ' ~ field ~ ' out'
         ) -%}
     {%- endfor -%}
     {%- set unlike = {
@@ -41,7 +41,7 @@
     } -%}
     {%- for field in unlike if entry.get(field) is not none and entry.get(field) is not sameas false -%}
         {%- if expire_us is not none and field == 'session_timeout' -%}
-            {%- do setting_error(setting ~ '.expire_after', 'is set together with ' ~ field ~ ', ' ~ unlike[field], 'left out; or leave ' ~ field ~ ' out') -%}
+            {%- do setting_error(setting ~ '.expire_after', 'is set together with ' ~ field ~ ', ' ~ unlike[field], 'leave it out; or leave ' ~ field ~ ' out') -%}
         {%- endif -%}
         {%- if on_failure == 'terminate' and field == 'reopen' -%}
             {%- do setting_error(setting ~ '.on_failure', 'is terminate together with ' ~ field ~ ', ' ~ unlike[field] ~ ': which one may not hang on a delivery', 'another; or leave ' ~ field ~ ' out') -%}

@@ -10,13 +10,13 @@
     {%- set field = fields[0] -%}
     {%- set place = setting ~ '.' ~ field -%}
     {%- if fields | length > 1 -%}
-        {%- do setting_error(setting ~ '.previous', 'is set together with span_to, and what a message covers says already what it follows', 'left out; or leave span_to out') -%}
+        {%- do setting_error(setting ~ '.previous', 'is set together with span_to, and what a message covers says already what it follows', 'leave it out; or leave span_to out') -%}
     {%- endif -%}
     {%- if key_type != 'sequence' or entry.get('session_timeout') is not none -%}
-        {%- do setting_error(place, 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'), 'left out: only the numbers of a sequence follow each other') -%}
+        {%- do setting_error(place, 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'), 'leave it out: only the numbers of a sequence follow each other') -%}
     {%- endif -%}
     {%- if is_composite -%}
-        {%- do setting_error(place, 'is set together with a key of two parts', 'left out; or give a key of one part') -%}
+        {%- do setting_error(place, 'is set together with a key of two parts', 'leave it out; or give a key of one part') -%}
     {%- endif -%}
     {%- set descends = field == 'span_to' and entry.get('order') == 'descending' -%}
     {%- set unlike = {
@@ -36,7 +36,7 @@
         'on_failure: terminate': (entry.get('on_failure') == 'terminate', 'by which an epoch would end with what it holds'),
     } -%}
     {%- for name, why in unlike.items() if why[0] -%}
-        {%- do setting_error(place, 'is set together with ' ~ name ~ ', ' ~ why[1], 'left out; or leave ' ~ name ~ ' out') -%}
+        {%- do setting_error(place, 'is set together with ' ~ name ~ ', ' ~ why[1], 'leave it out; or leave ' ~ name ~ ' out') -%}
     {%- endfor -%}
     {%- do return({'linked_by': field, 'link': _template_setting(place, entry[field])}) -%}
 {%- endmacro %}

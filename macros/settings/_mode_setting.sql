@@ -25,12 +25,12 @@
         {%- set session_us = none -%}
     {%- endif -%}
     {%- if session_us is not none and (bake_us or 0) > 0 -%}
-        {%- do setting_error(setting ~ '.session_timeout', 'is set together with bake_time, and they are two modes', 'left out, to hold each message for the bake_time; or leave bake_time out, to hold all until nothing has come for so long') -%}
+        {%- do setting_error(setting ~ '.session_timeout', 'is set together with bake_time, and they are two modes', 'leave it out, to hold each message for the bake_time; or leave bake_time out, to hold all until nothing has come for so long') -%}
     {%- endif -%}
     {%- if session_us is not none -%}
         {%- set bake_us = none -%}
         {%- for field in ['start', 'start_after', 'step', 'on_gap', 'wrap_at', 'wrap_to', 'hold'] if field in entry -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with session_timeout, which sorts what has come and expects nothing', 'left out') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set together with session_timeout, which sorts what has come and expects nothing', 'leave it out') -%}
         {%- endfor -%}
     {%- endif -%}
     {%- set is_sequence = key_type == 'sequence' and session_us is none -%}
@@ -41,7 +41,7 @@
     {%- if entry.get('session_window') is not none -%}
         {%- do _choice_setting(setting ~ '.session_window', entry.session_window, ['sliding', 'tumbling']) -%}
         {%- if session_us is none -%}
-            {%- do setting_error(setting ~ '.session_window', 'is set without session_timeout', 'left out; or give a session_timeout') -%}
+            {%- do setting_error(setting ~ '.session_window', 'is set without session_timeout', 'leave it out; or give a session_timeout') -%}
         {%- endif -%}
     {%- endif -%}
     {%- set heartbeat_us = duration_us(setting ~ '.heartbeat', entry.heartbeat) if entry.get('heartbeat') is not none else none -%}
@@ -51,7 +51,7 @@
     {%- if on_gap is not none -%}
         {%- do _choice_setting(setting ~ '.on_gap', on_gap, ['wait', 'skip', 'stand_in', 'suspend']) -%}
         {%- if key_type != 'sequence' -%}
-            {%- do setting_error(setting ~ '.on_gap', 'is set for key_type ' ~ key_type, 'left out: only key_type sequence knows gaps') -%}
+            {%- do setting_error(setting ~ '.on_gap', 'is set for key_type ' ~ key_type, 'leave it out: only key_type sequence knows gaps') -%}
         {%- elif on_gap == 'wait' and bake_us is not none -%}
             {%- do setting_error(setting ~ '.on_gap', 'is wait although there is a bake_time', 'skip, stand_in or suspend; or leave bake_time out to wait for ever') -%}
         {%- elif on_gap != 'wait' and bake_us is none -%}
@@ -59,12 +59,12 @@
         {%- endif -%}
     {%- endif -%}
     {%- if entry.get('max_stand_ins') is not none and on_gap != 'stand_in' -%}
-        {%- do setting_error(setting ~ '.max_stand_ins', 'is set without on_gap: stand_in', 'left out; or give on_gap: stand_in') -%}
+        {%- do setting_error(setting ~ '.max_stand_ins', 'is set without on_gap: stand_in', 'leave it out; or give on_gap: stand_in') -%}
     {%- endif -%}
     {%- if entry.get('hold') is not none -%}
         {%- do _choice_setting(setting ~ '.hold', entry.hold, ['whole_sequence']) -%}
         {%- if key_type != 'sequence' -%}
-            {%- do setting_error(setting ~ '.hold', 'is set for key_type ' ~ key_type, 'left out: only a sequence is known to be whole') -%}
+            {%- do setting_error(setting ~ '.hold', 'is set for key_type ' ~ key_type, 'leave it out: only a sequence is known to be whole') -%}
         {%- endif -%}
     {%- endif -%}
 
@@ -84,7 +84,7 @@
     {#- Directions and counters. -#}
     {%- set orders = _order_setting(setting ~ '.order', entry.get('order'), is_composite) -%}
     {%- if entry.get('wrap_at') is not none and (key_type != 'sequence' or 'descending' in orders or entry.get('step', 1) != 1) -%}
-        {%- do setting_error(setting ~ '.wrap_at', 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'order descending or a step'), 'left out: only a sequence that counts up by 1 wraps') -%}
+        {%- do setting_error(setting ~ '.wrap_at', 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'order descending or a step'), 'leave it out: only a sequence that counts up by 1 wraps') -%}
     {%- endif -%}
 
     {%- if is_composite and is_sequence and entry.get('wrap_at') is none -%}
@@ -92,7 +92,7 @@
     {%- endif -%}
     {%- set wrap_at = _integer_setting(setting ~ '.wrap_at', entry.wrap_at, 2, 4611686018427387904) if entry.get('wrap_at') is not none else none -%}
     {%- if entry.get('wrap_to') is not none and wrap_at is none -%}
-        {%- do setting_error(setting ~ '.wrap_to', 'is set without wrap_at', 'left out; or give wrap_at: the number after the largest') -%}
+        {%- do setting_error(setting ~ '.wrap_to', 'is set without wrap_at', 'leave it out; or give wrap_at: the number after the largest') -%}
     {%- endif -%}
     {%- set wrap_to = _integer_setting(setting ~ '.wrap_to', entry.wrap_to, 0, wrap_at - 2) if entry.get('wrap_to') is not none else 0 -%}
 
@@ -100,26 +100,26 @@
     {%- if entry.get('on_overflow') is not none -%}
         {%- do _choice_setting(setting ~ '.on_overflow', entry.on_overflow, ['release', 'bypass', 'fail']) -%}
         {%- if entry.get('session_size') is none -%}
-            {%- do setting_error(setting ~ '.on_overflow', 'is set without session_size', 'left out; or give a session_size') -%}
+            {%- do setting_error(setting ~ '.on_overflow', 'is set without session_size', 'leave it out; or give a session_size') -%}
         {%- endif -%}
     {%- endif -%}
 
     {%- if entry.get('session_size') is not none and entry.get('hold') is not none -%}
-        {%- do setting_error(setting ~ '.session_size', 'is set together with hold, which lets nothing leave in part', 'left out; or leave hold out') -%}
+        {%- do setting_error(setting ~ '.session_size', 'is set together with hold, which lets nothing leave in part', 'leave it out; or leave hold out') -%}
     {%- endif -%}
     {%- if entry.get('session_size') is not none and on_gap == 'stand_in' -%}
-        {%- do setting_error(setting ~ '.session_size', 'is set together with on_gap: stand_in, and nothing stands in for what is passed over for want of room', 'left out; or give another on_gap') -%}
+        {%- do setting_error(setting ~ '.session_size', 'is set together with on_gap: stand_in, and nothing stands in for what is passed over for want of room', 'leave it out; or give another on_gap') -%}
     {%- endif -%}
 
     {%- set partial_us = duration_us(setting ~ '.partial_after', entry.partial_after) if entry.get('partial_after') is not none else none -%}
     {%- if partial_us is not none and entry.get('hold') is none -%}
-        {%- do setting_error(setting ~ '.partial_after', 'is set without hold: whole_sequence, and nothing is held that could leave in part', 'left out; or give hold: whole_sequence') -%}
+        {%- do setting_error(setting ~ '.partial_after', 'is set without hold: whole_sequence, and nothing is held that could leave in part', 'leave it out; or give hold: whole_sequence') -%}
     {%- elif partial_us == 0 -%}
         {%- do setting_error(setting ~ '.partial_after', 'is 0, by which each message would leave alone', 'a duration such as 60s, or left out') -%}
     {%- elif partial_us is not none and heartbeat_us -%}
-        {%- do setting_error(setting ~ '.partial_after', 'is set together with heartbeat, with which messages would leave after their sequence has ended', 'left out; or leave heartbeat out') -%}
+        {%- do setting_error(setting ~ '.partial_after', 'is set together with heartbeat, with which messages would leave after their sequence has ended', 'leave it out; or leave heartbeat out') -%}
     {%- elif partial_us is not none and on_gap == 'stand_in' -%}
-        {%- do setting_error(setting ~ '.partial_after', 'is set together with on_gap: stand_in, and nothing stands in for what a partial sequence skips', 'left out; or give another on_gap') -%}
+        {%- do setting_error(setting ~ '.partial_after', 'is set together with on_gap: stand_in, and nothing stands in for what a partial sequence skips', 'leave it out; or give another on_gap') -%}
     {%- endif -%}
 
     {#- Epochs. -#}
@@ -130,20 +130,20 @@
         'session_size': 'which may end an epoch when a run happens to be',
     } -%}
     {%- for field in unlike if reopens and entry.get(field) is not none -%}
-        {%- do setting_error(setting ~ '.reopen', 'is set together with ' ~ field ~ ', ' ~ unlike[field], 'left out; or leave ' ~ field ~ ' out') -%}
+        {%- do setting_error(setting ~ '.reopen', 'is set together with ' ~ field ~ ', ' ~ unlike[field], 'leave it out; or leave ' ~ field ~ ' out') -%}
     {%- endfor -%}
     {%- if reopens and on_gap == 'stand_in' -%}
-        {%- do setting_error(setting ~ '.reopen', 'is set together with on_gap: stand_in, after which a sequence may wait for a decision', 'left out; or give another on_gap') -%}
+        {%- do setting_error(setting ~ '.reopen', 'is set together with on_gap: stand_in, after which a sequence may wait for a decision', 'leave it out; or give another on_gap') -%}
     {%- endif -%}
 
     {%- set start_after_us = duration_us(setting ~ '.start_after', entry.start_after) if entry.get('start_after') is not none else none -%}
     {%- if start_after_us is not none and partial_us is not none -%}
-        {%- do setting_error(setting ~ '.start_after', 'is set together with partial_after, and both are counted from the first arrival', 'left out; or leave partial_after out') -%}
+        {%- do setting_error(setting ~ '.start_after', 'is set together with partial_after, and both are counted from the first arrival', 'leave it out; or leave partial_after out') -%}
     {%- elif start_after_us is not none and entry.get('duplicates') == 'replace' -%}
-        {%- do setting_error(setting ~ '.start_after', 'is set together with duplicates: replace, and the first arrival may have been replaced', 'left out; or leave duplicates out') -%}
+        {%- do setting_error(setting ~ '.start_after', 'is set together with duplicates: replace, and the first arrival may have been replaced', 'leave it out; or leave duplicates out') -%}
     {%- endif -%}
     {%- if start_after_us is not none and reopens -%}
-        {%- do setting_error(setting ~ '.start_after', 'is set together with reopen, by which each epoch begins like a sequence of its own', 'left out; or leave reopen out') -%}
+        {%- do setting_error(setting ~ '.start_after', 'is set together with reopen, by which each epoch begins like a sequence of its own', 'leave it out; or leave reopen out') -%}
     {%- endif -%}
 
     {%- set mode = _delivery_setting(setting, entry) -%}

@@ -5,9 +5,9 @@
         {%- do setting_error(setting ~ '.ordered', 'is not a mapping', "fields of a ruleset, such as {key: '##n##', bake_time: 10m}; {} for all defaults") -%}
     {%- endif -%}
     {%- set unlike = {
-        'correlate': (subscription.correlate, 'left out: what is ordered has an instance for each group (group_by)'),
+        'correlate': (subscription.correlate, 'leave it out: what is ordered has an instance for each group (group_by)'),
         'kind': (subscription.kind == 'instance', 'activation; or leave ordered out'),
-        'delivery': (entry.get('delivery') is not none, 'left out here, and given in ordered'),
+        'delivery': (entry.get('delivery') is not none, 'leave it out here, and give it in ordered'),
         'on_unenlist': (entry.get('on_unenlist') == 'terminate', 'keep, or left out: an action terminate ends a sequence, with what waits in it'),
     } -%}
     {%- for field in unlike if unlike[field][0] -%}
@@ -15,7 +15,7 @@
     {%- endfor -%}
     {%- set why = {'name': 'the name is the subscription\'s', 'match': 'a subscription\'s own match says what it gets', 'outlink': 'what is ordered is released', 'order_group': 'each subscription has its own sequences', 'max_ahead': 'a message enters the queue at the clock at which it is routed'} -%}
     {%- for field in why if field in ordered -%}
-        {%- do setting_error(setting ~ '.ordered.' ~ field, 'is set', 'left out: ' ~ why[field]) -%}
+        {%- do setting_error(setting ~ '.ordered.' ~ field, 'is set', 'leave it out: ' ~ why[field]) -%}
     {%- endfor -%}
     {%- set fields = ruleset_field_names() | reject('in', why) | list -%}
     {%- for field in ordered if field not in fields -%}

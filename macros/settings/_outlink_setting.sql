@@ -21,7 +21,7 @@
     {%- endif -%}
     {%- set allowed = ['name', 'match', 'outlink', 'max_ahead', 'acknowledge', 'summary', 'mask', 'outlets', 'capacity', 'partition'] -%}
     {%- for field in entry if field not in allowed -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is set together with outlink, although what goes straight to an outlet is neither ordered nor released', 'left out; or outlink is') -%}
+        {%- do setting_error(setting ~ '.' ~ field, 'is set together with outlink, although what goes straight to an outlet is neither ordered nor released', 'leave it out; or outlink is') -%}
     {%- endfor -%}
     {%- do return(found[0]) -%}
 {%- endmacro %}

@@ -12,7 +12,7 @@
         {%- do setting_error(setting, 'is not a list of pipelines', 'a list such as [' ~ example ~ ']; left out, messages are routed by all their properties') -%}
     {%- endif -%}
     {%- if not has_subscriptions -%}
-        {%- do setting_error(setting, 'has no effect without resequencer__subscriptions', 'left out; or give subscriptions, which are what messages are routed to') -%}
+        {%- do setting_error(setting, 'has no effect without resequencer__subscriptions', 'leave it out; or give subscriptions, which are what messages are routed to') -%}
     {%- endif -%}
     {%- set fields = ['name', 'from', 'promote', 'message_type'] -%}
     {%- set pipelines = [] -%}

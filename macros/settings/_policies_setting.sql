@@ -35,7 +35,7 @@
             'span_to': 'by which its messages were read', 'previous': 'by which its messages were read',
         } -%}
         {%- for field in untried if field in entry -%}
-            {%- do setting_error(place ~ '.' ~ field, 'cannot be tried: ' ~ untried[field], 'left out; a policy changes ' ~ fields[2:] | join(', ')) -%}
+            {%- do setting_error(place ~ '.' ~ field, 'cannot be tried: ' ~ untried[field], 'leave it out; a policy changes ' ~ fields[2:] | join(', ')) -%}
         {%- endfor -%}
         {%- for field in entry if field not in fields -%}
             {%- do _unknown_name_error(place, field, fields) -%}
@@ -78,13 +78,13 @@
             {%- set before = _ruleset(setting, rulesets[loop.index0]) -%}
             {%- set numbers = ['sequence', 'long'] -%}
             {%- if ruleset.key_type != before.key_type and not (ruleset.key_type in numbers and before.key_type in numbers) -%}
-                {%- do setting_error(place ~ '.key_type', 'is ' ~ ruleset.key_type ~ ' although the keys of ' ~ ruleset.name ~ ' were read as ' ~ before.key_type, 'left out; keys that were read as whole numbers of 64 bits may be tried as ' ~ numbers | join(', ')) -%}
+                {%- do setting_error(place ~ '.key_type', 'is ' ~ ruleset.key_type ~ ' although the keys of ' ~ ruleset.name ~ ' were read as ' ~ before.key_type, 'leave it out; keys that were read as whole numbers of 64 bits may be tried as ' ~ numbers | join(', ')) -%}
             {%- endif -%}
             {%- if ruleset.key_type != before.key_type and before.step != 1 -%}
-                {%- do setting_error(place ~ '.key_type', 'is ' ~ ruleset.key_type ~ ' although the numbers of ' ~ ruleset.name ~ ' have a step of ' ~ before.step, 'left out: of what is off the step, and failed, the number is not kept') -%}
+                {%- do setting_error(place ~ '.key_type', 'is ' ~ ruleset.key_type ~ ' although the numbers of ' ~ ruleset.name ~ ' have a step of ' ~ before.step, 'leave it out: of what is off the step, and failed, the number is not kept') -%}
             {%- endif -%}
             {%- if ruleset.key_type == 'sequence' and ruleset.start != before.start and (before.step != 1 or before.mode.wrap_at is not none) -%}
-                {%- do setting_error(place ~ '.start', 'is ' ~ ruleset.start ~ ' although the numbers of ' ~ ruleset.name ~ ' were counted from ' ~ before.start, 'left out: with a step, and where counters wrap, numbers depend on it') -%}
+                {%- do setting_error(place ~ '.start', 'is ' ~ ruleset.start ~ ' although the numbers of ' ~ ruleset.name ~ ' were counted from ' ~ before.start, 'leave it out: with a step, and where counters wrap, numbers depend on it') -%}
             {%- endif -%}
         {%- endfor -%}
         {%- do policies.append({'name': name, 'rulesets': checked}) -%}

@@ -25,10 +25,10 @@
         {%- endif -%}
     {%- endfor -%}
     {%- if entry.get('unique_ids') is not none and (entry.get('type') == 'claim' or entry.get('id') is not none) -%}
-        {%- do setting_error(setting ~ '.unique_ids', 'is set together with ' ~ ('type: claim' if entry.get('type') == 'claim' else 'id') ~ ', by which messages of one id belong together', 'left out; or leave claims out') -%}
+        {%- do setting_error(setting ~ '.unique_ids', 'is set together with ' ~ ('type: claim' if entry.get('type') == 'claim' else 'id') ~ ', by which messages of one id belong together', 'leave it out; or leave claims out') -%}
     {%- endif -%}
     {%- if fields.reopen_after_us is not none and not reopens -%}
-        {%- do setting_error(setting ~ '.reopen_after', 'is set without reopen: after its end a sequence takes nothing anyway', 'left out; or give reopen: true') -%}
+        {%- do setting_error(setting ~ '.reopen_after', 'is set without reopen: after its end a sequence takes nothing anyway', 'leave it out; or give reopen: true') -%}
     {%- endif -%}
     {%- if entry.get('max_gap') is not none -%}
         {%- do fields.update({'max_gap': _integer_setting(setting ~ '.max_gap', entry.max_gap, 1)}) -%}
@@ -58,7 +58,7 @@
             {%- do setting_error(setting ~ '.restart', 'names nothing that shows a new beginning', 'backward, forward, silence or repeat; or leave restart out') -%}
         {%- endif -%}
         {%- if fields.within_us is not none and counter_count is none and fields.backward is none and fields.forward is none -%}
-            {%- do setting_error(setting ~ '.restart.within', 'is set, but silence and repeat wait for no confirmation', 'left out; or give backward or forward') -%}
+            {%- do setting_error(setting ~ '.restart.within', 'is set, but silence and repeat wait for no confirmation', 'leave it out; or give backward or forward') -%}
         {%- endif -%}
         {%- if fields.forward is not none and fields.max_gap is not none and fields.forward != fields.max_gap -%}
             {%- do setting_error(setting ~ '.restart.forward', 'is ' ~ fields.forward ~ ' and max_gap ' ~ fields.max_gap, 'the same as max_gap; or leave one of the two out') -%}
@@ -66,19 +66,19 @@
     {%- endif -%}
     {%- for field in ['restart', 'max_gap', 'reopen_after'] if entry.get(field) is not none -%}
         {%- if key_type != 'sequence' or entry.get('session_timeout') is not none -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'), 'left out: only the numbers of a sequence are compared with those before them') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'), 'leave it out: only the numbers of a sequence are compared with those before them') -%}
         {%- endif -%}
         {%- if is_composite -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with a key of two parts', 'left out; or give a key of one part') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set together with a key of two parts', 'leave it out; or give a key of one part') -%}
         {%- endif -%}
         {%- for other in ['partial_after', 'start_after'] if entry.get(other) is not none -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ other ~ ', and a message that opens an epoch would have to wait for it', 'left out; or leave ' ~ other ~ ' out') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ other ~ ', and a message that opens an epoch would have to wait for it', 'leave it out; or leave ' ~ other ~ ' out') -%}
         {%- endfor -%}
         {%- if entry.get('duplicates') == 'replace' -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with duplicates: replace, by which a number that has come is another message later', 'left out; or give duplicates: bypass') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set together with duplicates: replace, by which a number that has come is another message later', 'leave it out; or give duplicates: bypass') -%}
         {%- endif -%}
         {%- if entry.get('session_size') is not none -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with session_size, which may end an epoch when a run happens to be', 'left out; or leave session_size out') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set together with session_size, which may end an epoch when a run happens to be', 'leave it out; or leave session_size out') -%}
         {%- endif -%}
     {%- endfor -%}
     {%- set unlike = {
@@ -88,14 +88,14 @@
         'bake_time: auto': (entry.get('bake_time') == 'auto', 'by which a bake time may change while a number waits to be confirmed'),
     } -%}
     {%- for name, why in unlike.items() if fields.restarts and why[0] -%}
-        {%- do setting_error(setting ~ '.restart', 'is set together with ' ~ name ~ ', ' ~ why[1], 'left out; or leave ' ~ name ~ ' out') -%}
+        {%- do setting_error(setting ~ '.restart', 'is set together with ' ~ name ~ ', ' ~ why[1], 'leave it out; or leave ' ~ name ~ ' out') -%}
     {%- endfor -%}
 
     {%- if fields.max_gap is not none and entry.get('bake_time') == 'auto' -%}
-        {%- do setting_error(setting ~ '.max_gap', 'is set together with ' ~ 'bake_time: auto, ' ~ unlike['bake_time: auto'][1], 'left out; or give a bake_time of its own') -%}
+        {%- do setting_error(setting ~ '.max_gap', 'is set together with ' ~ 'bake_time: auto, ' ~ unlike['bake_time: auto'][1], 'leave it out; or give a bake_time of its own') -%}
     {%- endif -%}
     {%- if fields.max_gap is not none and entry.get('on_gap') == 'stand_in' and entry.get('expire_after') is not none -%}
-        {%- do setting_error(setting ~ '.max_gap', 'is set together with on_gap: stand_in and expire_after, and where numbers are compared it is not known whether a gap keeps the sequence from expiring', 'left out; or leave one of the other two out') -%}
+        {%- do setting_error(setting ~ '.max_gap', 'is set together with on_gap: stand_in and expire_after, and where numbers are compared it is not known whether a gap keeps the sequence from expiring', 'leave it out; or leave one of the other two out') -%}
     {%- endif -%}
     {%- for field, distance in {'max_gap': fields.max_gap, 'restart.forward': fields.forward}.items() if distance is not none and distance < entry.get('step', 1) | int(1) -%}
         {%- do setting_error(setting ~ '.' ~ field, 'is ' ~ distance ~ ', less than step (' ~ entry.step ~ '), so that no number could follow another', 'at least step: it is a difference of numbers') -%}
@@ -116,7 +116,7 @@
         {%- endif -%}
     {%- endif -%}
     {%- if fields.within_us is not none and counter_count is not none and fields.backward + fields.forward > counter_count - 2 -%}
-        {%- do setting_error(setting ~ '.restart.within', 'is set, but of the ' ~ counter_count ~ ' numbers that there are, up to ' ~ fields.forward ~ ' ahead and ' ~ fields.backward ~ ' behind are of the same epoch, and none waits for confirmation', 'left out; or give less backward or forward') -%}
+        {%- do setting_error(setting ~ '.restart.within', 'is set, but of the ' ~ counter_count ~ ' numbers that there are, up to ' ~ fields.forward ~ ' ahead and ' ~ fields.backward ~ ' behind are of the same epoch, and none waits for confirmation', 'leave it out; or give less backward or forward') -%}
     {%- endif -%}
     {%- set is_compared = fields.restarts or fields.max_gap is not none or fields.reopen_after_us is not none -%}
     {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none or entry.get('start_after') is not none -%}
@@ -124,7 +124,7 @@
     {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
     {%- if counter_count is not none and reopens and goes_by_itself -%}
         {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}
-        {%- do setting_error(setting ~ '.wrap_at', 'is set together with reopen and ' ~ field ~ ', and its counters are read one after the other then, which ' ~ field ~ ' is not', 'left out; or leave reopen or ' ~ field ~ ' out') -%}
+        {%- do setting_error(setting ~ '.wrap_at', 'is set together with reopen and ' ~ field ~ ', and its counters are read one after the other then, which ' ~ field ~ ' is not', 'leave it out; or leave reopen or ' ~ field ~ ' out') -%}
     {%- endif -%}
     {%- do fields.update({
         'follows': key_type == 'sequence' and (

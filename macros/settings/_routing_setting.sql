@@ -5,7 +5,7 @@
 
     {%- set time_pattern = entry.get('time_pattern') -%}
     {%- if time_pattern is not none and key_type != 'time' -%}
-        {%- do setting_error(setting ~ '.time_pattern', 'is set for key_type ' ~ key_type, 'left out; or key_type: time') -%}
+        {%- do setting_error(setting ~ '.time_pattern', 'is set for key_type ' ~ key_type, 'leave it out; or key_type: time') -%}
     {%- elif time_pattern is not none and (time_pattern is not string or not time_pattern.strip()) -%}
         {%- do setting_error(setting ~ '.time_pattern', 'is ' ~ time_pattern | tojson, "a datetime pattern of Spark's, such as yyyy-MM-dd HH:mm:ss; left out, keys are ISO 8601") -%}
     {%- endif -%}

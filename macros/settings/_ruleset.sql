@@ -22,7 +22,7 @@
     {%- set mode = _mode_setting(setting, entry, key_type, key | length > 1) -%}
     {%- set start = entry.get('start', 1) -%}
     {%- if key_type != 'sequence' and 'start' in entry -%}
-        {%- do setting_error(setting ~ '.start', 'is set for key_type ' ~ key_type, 'left out: only key_type sequence begins at a number') -%}
+        {%- do setting_error(setting ~ '.start', 'is set for key_type ' ~ key_type, 'leave it out: only key_type sequence begins at a number') -%}
     {%- endif -%}
     {%- if start != 'auto' -%}
         {%- set start = _integer_setting(setting ~ '.start (auto is the other choice)', start) -%}
@@ -30,7 +30,7 @@
         {%- do setting_error(setting ~ '.start', 'is auto without a bake_time' ~ (' that ends' if mode.alarm_us is not none), 'a number; or give start_after, or a bake_time and on_gap: skip: the first release is the smallest number after that time') -%}
     {%- endif -%}
     {%- if mode.start_after_us is not none and start != 'auto' -%}
-        {%- do setting_error(setting ~ '.start_after', 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'start ' ~ start), 'left out' ~ ('; or give start: auto' if key_type == 'sequence' else ': only key_type sequence begins at a number')) -%}
+        {%- do setting_error(setting ~ '.start_after', 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'start ' ~ start), 'leave it out' ~ ('; or give start: auto' if key_type == 'sequence' else ': only key_type sequence begins at a number')) -%}
     {%- endif -%}
     {%- set lowest = mode.wrap_to or 0 -%}
     {%- if mode.wrap_at is not none and start != 'auto' and not lowest <= start < mode.wrap_at -%}
@@ -40,7 +40,7 @@
         {%- do setting_error(setting ~ '.step', 'is set with start: auto, which knows no number to count from', '1; or give a start') -%}
     {%- endif -%}
     {%- if key_type != 'sequence' and 'step' in entry -%}
-        {%- do setting_error(setting ~ '.step', 'is set for key_type ' ~ key_type, 'left out: only key_type sequence has steps') -%}
+        {%- do setting_error(setting ~ '.step', 'is set for key_type ' ~ key_type, 'leave it out: only key_type sequence has steps') -%}
     {%- endif -%}
     {%- if key_type == 'sequence' and mode.is_descending and 'start' not in entry and mode.mode == 'sequence' -%}
         {%- do setting_error(setting ~ '.start', 'is not set with order: descending', 'the number to count down from') -%}

@@ -14,7 +14,7 @@
     {%- set own = {'name': 'each ruleset has its own', 'match': 'each ruleset has its own', 'type': 'it says which rulesets claim', 'outlink': 'it says which rulesets order nothing'} -%}
     {%- for field, value in defaults.items() -%}
         {%- if field in own -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set, but ' ~ own[field], 'left out here, and given in the rulesets that need it') -%}
+            {%- do setting_error(setting ~ '.' ~ field, 'is set, but ' ~ own[field], 'leave it out here, and give it in the rulesets that need it') -%}
         {%- elif field not in ruleset_field_names() -%}
             {%- do _unknown_name_error(setting, field, ruleset_field_names() | reject('in', own) | list) -%}
         {%- elif value is none or value == 'auto' -%}

@@ -5,7 +5,7 @@
     -#}
     {%- set rulesets, subscriptions = var('resequencer__rulesets', none), subscription_definitions() -%}
     {%- if rulesets is not none and subscriptions is not none -%}
-        {%- do setting_error('resequencer__rulesets', 'is set together with resequencer__subscriptions', 'left out: a subscription with ordered has the fields of a ruleset; or leave resequencer__subscriptions out') -%}
+        {%- do setting_error('resequencer__rulesets', 'is set together with resequencer__subscriptions', 'leave it out: a subscription with ordered has the fields of a ruleset; or leave resequencer__subscriptions out') -%}
     {%- endif -%}
     {%- set entries = [] -%}
     {%- for subscription in subscriptions or [] if subscription.is_ordered -%}
@@ -14,7 +14,7 @@
     {%- set entries = rulesets if subscriptions is none else entries or none -%}
     {%- set defaults = _ruleset_defaults() -%}
     {%- if defaults and subscriptions is not none -%}
-        {%- do setting_error('resequencer__ruleset_defaults', 'is set together with resequencer__subscriptions, of which each says in ordered how it is ordered', 'left out') -%}
+        {%- do setting_error('resequencer__ruleset_defaults', 'is set together with resequencer__subscriptions, of which each says in ordered how it is ordered', 'leave it out') -%}
     {%- endif -%}
     {%- if not defaults and var('resequencer__failover', none) is none or entries is string or entries is mapping or (entries is not none and entries is not iterable) -%}
         {%- do return(entries) -%}

@@ -8,7 +8,7 @@
         {%- do setting_error(setting, 'is ' ~ value | tojson, 'a mapping such as {body: lost, properties: {kind: stand_in}}') -%}
     {%- endif -%}
     {%- if entry.get('on_gap') != 'stand_in' -%}
-        {%- do setting_error(setting, 'is set without on_gap: stand_in', 'left out; or give on_gap: stand_in') -%}
+        {%- do setting_error(setting, 'is set without on_gap: stand_in', 'leave it out; or give on_gap: stand_in') -%}
     {%- endif -%}
     {%- for field in value if field not in ['body', 'properties'] -%}
         {%- do _unknown_name_error(setting, field, ['body', 'properties']) -%}

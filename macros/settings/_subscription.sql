@@ -48,7 +48,7 @@
         {%- do setting_error(place ~ '.correlate', 'is not set with kind: instance, whose instances wait for values', 'names of properties, such as [order_id]; or kind: activation') -%}
     {%- endif -%}
     {%- if once and not is_instance -%}
-        {%- do setting_error(place ~ '.once', 'is true without kind: instance', 'left out; or give kind: instance, to be over with the first message') -%}
+        {%- do setting_error(place ~ '.once', 'is true without kind: instance', 'leave it out; or give kind: instance, to be over with the first message') -%}
     {%- endif -%}
     {%- do subscription.update({'correlate': correlate, 'once': once}) -%}
     {%- if entry.get('ordered') is not none -%}

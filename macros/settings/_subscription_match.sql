@@ -8,7 +8,7 @@
         {%- do setting_error(setting ~ '.match', 'is not set, and filter is not either', example) -%}
     {%- endif -%}
     {%- if match is not none and filter is not none -%}
-        {%- do setting_error(setting ~ '.filter', 'is set together with match', 'left out; or leave match out') -%}
+        {%- do setting_error(setting ~ '.filter', 'is set together with match', 'leave it out; or leave match out') -%}
     {%- endif -%}
     {%- if filter is not none and (filter is not string or not filter.strip()) -%}
         {%- do setting_error(setting ~ '.filter', 'is ' ~ filter | string | tojson, "a condition such as EXISTS(region) AND sys.Label = 'order'") -%}
@@ -21,7 +21,7 @@
     {%- endif -%}
     {%- set unlike = {'match: unrouted': match == 'unrouted', 'filter': filter is not none, 'kind: instance': is_instance} -%}
     {%- for field in unlike if is_addressable and unlike[field] -%}
-        {%- do setting_error(setting ~ '.addressable', 'is true together with ' ~ field, 'left out; a group {SPTransportID: ' ~ subscription.name ~ '} of match says who is addressed') -%}
+        {%- do setting_error(setting ~ '.addressable', 'is true together with ' ~ field, 'leave it out; a group {SPTransportID: ' ~ subscription.name ~ '} of match says who is addressed') -%}
     {%- endfor -%}
 
     {%- set groups = [] -%}

@@ -23,7 +23,7 @@
     {%- set is_observed = attempts is not none or has_deliveries -%}
     {%- set has_service_time = value.get('service_time') is not none -%}
     {%- for field in ['service_variation', 'failure_rate'] if is_observed and not has_service_time and field in value -%}
-        {%- set remedy = 'left out; or set with service_time too, to hold for as long as they tell too little' -%}
+        {%- set remedy = 'leave it out; or set with service_time too, to hold for as long as they tell too little' -%}
         {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ ('attempts' if attempts is not none else 'resequencer__deliveries') ~ ', which tell it', remedy) -%}
     {%- endfor -%}
     {%- if not is_observed and not has_service_time -%}

@@ -29,7 +29,7 @@ found as (
         )) as resumes_at,
         array_min(transform(
             filter(thrown_out.thrown.resumed, one -> one.from_position = try_add(entries.position, 1) and one.since_us is not null), one -> greatest(one.since_us, entries.came_at.us)
-        )) as turned_us,
+        )) as suspended_us,
         try_element_at(filter(thrown_out.thrown.removed, one -> one.came_at = entries.came_at and entries.kind = 'message'), 1) as removed
     from entries
     left join thrown_out
@@ -46,11 +46,11 @@ baking as (
     -- With when it bakes. In a sequence that stays suspended nothing does, nor what waited above its last number. What stands below a gap too
     -- large had its turn as that began to suspend.
     select
-        * except (turned_us, stays_suspended, removed),
+        * except (suspended_us, stays_suspended, removed),
         case when removed.reason <> 'after_last' then removed end as removed,
         case
             when coalesce(stays_suspended, false) or kind not in ('message', 'fill') or removed.reason = 'after_last' then null
-            when bakes_us is not null or turned_us is not null then greatest(least(bakes_us, turned_us), resumes_at.us)
+            when bakes_us is not null or suspended_us is not null then greatest(least(bakes_us, suspended_us), resumes_at.us)
         end as bakes_from_us
     from found
 

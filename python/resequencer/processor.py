@@ -324,7 +324,7 @@ class Processor:
             ProcessorError: there is no such outcome.
         """
         if outcome not in OUTCOMES:
-            raise ProcessorError(f"There is no outcome {outcome!r}. Expected: {' or '.join(OUTCOMES)}.")
+            raise ProcessorError(f"There is no outcome {outcome!r}. Fix: {' or '.join(OUTCOMES)}.")
         if not self.holds(message):
             raise LeaseLostError([message.session])
         if given := self._given.pop(_attempt(message), None):

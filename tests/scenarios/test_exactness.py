@@ -22,7 +22,7 @@ from tests.scenarios.population import (
     moment,
     rulesets,
 )
-from tests.scenarios.project import Project, copy_of_project, failure_text
+from tests.scenarios.project import ROOT, Project, copy_of_project, failure_text
 from tests.scenarios.tables import table_contents
 
 CLOCKS = {"plain": [4, 11, 11, 40], "advised": [4, 8, 12, 12, 16, 20, 40]}
@@ -271,6 +271,12 @@ MUTATIONS = {
     ),
 }
 MUTATIONS_IN_CI = ("late one tick too late",)
+
+
+@pytest.mark.parametrize("name", MUTATIONS)
+def test_a_mutation_still_finds_its_formula(name: str) -> None:
+    """Most mutants are long tests: that one has lost its place is to be seen at once."""
+    assert (ROOT / MUTATIONS[name].path).read_text().count(MUTATIONS[name].right) == 1
 
 
 def landed_in(sequence: Sequence, runs: int) -> Sequence:

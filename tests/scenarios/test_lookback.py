@@ -203,7 +203,7 @@ def test_rows_that_have_changed_are_not_read_twice(
     create(project, "bigint", arrivals_lookback=5)
     refused = project.invoke("run", "--select", "resequencer__ledger", arrivals_lookback="1h")
     assert (
-        "resequencer__arrivals_lookback is 1h, and position counts by whole numbers. Expected: a whole number"
+        "resequencer__arrivals_lookback is 1h, and position counts by whole numbers. Fix: a whole number"
         in failure_text(refused)
     )
     insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 2, 3)))

@@ -389,8 +389,8 @@ def test_a_sequence_whose_id_is_used_again_begins_anew(project: Project) -> None
     assert released(project, "closed") == [(1, 1), (2, 2), (3, 3)]
     epochs = [(1, 1), (2, 2), (3, 3), (1, 5), (2, 5), (3, 6), (1, 7), (2, 21), (3, 21)]
     assert released(project, "again") == epochs
-    assert reasons(project, "bypass", "again") == {"anew4@8": "after_last", "anew0@22": "before_start"}
-    assert reasons(project, "pending", "again") == {"anew2@23": "waiting_for_predecessor"}
+    assert reasons(project, "bypass", "again") == {"again4@8": "after_last", "again0@22": "before_start"}
+    assert reasons(project, "pending", "again") == {"again2@23": "waiting_for_predecessor"}
     closed = project.query(
         "select epoch, date_format(closed_at, 'ss'), last_number from {s}.resequencer__sequence_closure"
         " where sequence_id = 'again' order by 1"

@@ -222,7 +222,7 @@ WRONG_RULESETS: list[tuple[list[dict[str, Any]], list[str]]] = [
     ([{"name": "a", "key_type": "long", "duplicates": "replace"}], ["a.duplicates", "key_type long"]),
     ([{"name": "a", "session_timeout": "1s", "duplicates": "replace"}], ["a.duplicates", "session_timeout"]),
     ([{"name": "a", "session_size": 5, "duplicates": "replace"}], ["a.duplicates", "session_size"]),
-    ([{"name": "a", "hold": "whole"}], ['a.hold is "whole". Expected: whole_sequence.']),
+    ([{"name": "a", "hold": "whole"}], ['a.hold is "whole". Fix: whole_sequence.']),
     ([{"name": "a", "partial_after": "1s"}], ["a.partial_after", "hold: whole_sequence"]),
     ([{"name": "a", "hold": "whole_sequence", "partial_after": "0s"}], ["a.partial_after", "is 0", "60s"]),
     (
@@ -254,7 +254,7 @@ WRONG_RULESETS: list[tuple[list[dict[str, Any]], list[str]]] = [
     ([{"name": "a", "reopen": "again"}], ["a.reopen", "true or false"]),
     ([{"name": "a", "reopen": True, "heartbeat": "10s"}], ["a.reopen", "together with heartbeat"]),
     ([{"name": "a", "reopen": True, "session_size": 3}], ["a.reopen", "together with session_size"]),
-    ([{"name": "a", "silence": "10m"}], ["field silence, which is one of restart", "Expected: restart: {silence: 10m}."]),
+    ([{"name": "a", "silence": "10m"}], ["field silence, which is one of restart", "Fix: restart: {silence: 10m}."]),
     ([{"name": "a", "restart": {"repeat": True}, "within": "5s"}], ["restart: {backward: 100, within: 5s}"]),
     ([{"name": "a", "restart": {}}], ["a.restart", "is not a mapping"]),
     ([{"name": "a", "restart": {"backwards": 3}}], ["a.restart", "backward"]),
@@ -468,15 +468,15 @@ WRONG_RULESETS: list[tuple[list[dict[str, Any]], list[str]]] = [
         ["b.key", "order_group g"],
     ),
     # As other systems call it: answered with our name. A typo: with the three that are nearest.
-    ([{"name": "a", "KeyTemplate": "##n##"}], ["field KeyTemplate; SortNode's KeyTemplate", "Expected: key, as in"]),
-    ([{"name": "a", "JMSPropertyGroup": []}], ["SortNode's JMSPropertyGroup", "Expected: match.properties"]),
-    ([{"name": "a", "XPatternGroup": []}], ["SortNode's XPatternGroup", "Expected: match.not_body"]),
-    ([{"name": "a", "MaxDeliveryCount": 3}], ["Service Bus's MaxDeliveryCount", "Expected: max_attempts."]),
-    ([{"name": "a", "LastMessageInSequence": 1}], ["BizTalk's LastMessageInSequence", "Expected: is_last in"]),
-    ([{"name": "a", "BakeTime": 60}], ["field BakeTime; did you mean bake_time? Expected: bake_time, "]),
-    ([{"name": "a", "bake_tme": "1s"}], ["Expected: bake_time, bake_time_min, bake_time_max; docs/settings.md"]),
+    ([{"name": "a", "KeyTemplate": "##n##"}], ["field KeyTemplate; SortNode's KeyTemplate", "Fix: key, as in"]),
+    ([{"name": "a", "JMSPropertyGroup": []}], ["SortNode's JMSPropertyGroup", "Fix: match.properties"]),
+    ([{"name": "a", "XPatternGroup": []}], ["SortNode's XPatternGroup", "Fix: match.not_body"]),
+    ([{"name": "a", "MaxDeliveryCount": 3}], ["Service Bus's MaxDeliveryCount", "Fix: max_attempts."]),
+    ([{"name": "a", "LastMessageInSequence": 1}], ["BizTalk's LastMessageInSequence", "Fix: is_last in"]),
+    ([{"name": "a", "BakeTime": 60}], ["field BakeTime; did you mean bake_time? Fix: bake_time, "]),
+    ([{"name": "a", "bake_tme": "1s"}], ["Fix: bake_time, bake_time_min, bake_time_max; docs/settings.md"]),
     ([{"name": "a", "key_type": "arrival", "bake_time": "1s"}], ["a.bake_time", "key_type arrival, which waits for nothing"]),
-    ([{"name": "a", "key_type": "arrival", "key": "##n##"}], ["a.key", "left out; or give another key_type"]),
+    ([{"name": "a", "key_type": "arrival", "key": "##n##"}], ["a.key", "leave it out; or give another key_type"]),
     ([{"name": "a", "key_type": "arrival", "start": 5}], ["a.start", "key_type arrival"]),
     ([{"name": "a", "key_type": "arrival", "duplicates": "release"}], ["a.duplicates", "key_type arrival"]),
     ([{"name": "a", "key_type": "arrival", "hold": "whole_sequence"}], ["a.hold", "key_type arrival"]),
@@ -544,7 +544,7 @@ def test_state_is_held_in_delta_tables_only(project: Project, tmp_path: Path) ->
     settings = project.root / "dbt_project.yml"
     settings.write_text(settings.read_text().replace("+file_format: delta", "+file_format: parquet"))
     text = failure_text(project.invoke("run", "--select", "resequencer__arrivals", "resequencer__ledger"))
-    for words in ["file_format is parquet for the model resequencer__", "holds state", "Expected: delta"]:
+    for words in ["file_format is parquet for the model resequencer__", "holds state", "Fix: delta"]:
         assert words in text, text
     assert "Another run" not in text
     assert not [row for row in project.query("show tables in {s}") if not row["isTemporary"]]
@@ -700,7 +700,7 @@ WRONG_ACTIONS: dict[str, list[str]] = {
 def test_wrong_rules_of_forwarding(call_macro: Callable[..., None], rules: Any, told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
         call_macro("_forwarding_setting", value=rules)
-    for words in ["resequencer__forwarding", "Expected: ", *told]:
+    for words in ["resequencer__forwarding", "Fix: ", *told]:
         assert words in str(raised.value)
 
 
@@ -716,7 +716,7 @@ def test_wrong_texts_of_forwarding(
     rule = {"name": "a", "filter": "1 = 1", "set": "SET x = 1", field: text}
     with pytest.raises(CompilationError) as raised:
         call_macro("_forwarding_setting", value=[rule])
-    for words in [f"resequencer__forwarding a.{field}", "Expected: ", *told]:
+    for words in [f"resequencer__forwarding a.{field}", "Fix: ", *told]:
         assert words in str(raised.value)
 
 
@@ -731,7 +731,7 @@ def test_wrong_rulesets(
     assert "in macro" not in str(raised.value)
     assert len(str(raised.value)) < 400
     assert "resequencer__rulesets" in str(raised.value)
-    assert "Expected: " in str(raised.value)
+    assert "Fix: " in str(raised.value)
 
 
 @pytest.mark.parametrize("field", [{"unique_ids": "2d"}, {"reopen": True, "reopen_after": "2d"}], ids=str)
@@ -760,7 +760,7 @@ def test_wrong_rulesets_where_outcomes_come_in(
         call_macro("_rulesets_setting", variables=outcomes, value=rulesets)
     for words in told:
         assert words in str(raised.value)
-    assert "Expected: " in str(raised.value)
+    assert "Fix: " in str(raised.value)
 
 
 @pytest.mark.parametrize(("value", "told"), WRONG_INPUTS, ids=str)
@@ -769,7 +769,7 @@ def test_wrong_inputs(call_macro: Callable[..., None], value: Any, told: list[st
         call_macro("_input_setting", setting="resequencer__deliveries", value=value)
     for words in told:
         assert words in str(raised.value)
-    assert "Expected: " in str(raised.value)
+    assert "Fix: " in str(raised.value)
 
 
 WRONG_TOPICS: list[tuple[dict[str, Any], list[str]]] = [
@@ -786,7 +786,7 @@ WRONG_TOPICS: list[tuple[dict[str, Any], list[str]]] = [
 def test_wrong_topics(call_macro: Callable[..., None], value: dict[str, Any], told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
         call_macro("_landing_setting", value={"format": "kafka", **value})
-    for words in [*told, "Expected: "]:
+    for words in [*told, "Fix: "]:
         assert words in str(raised.value)
 
 
@@ -802,7 +802,7 @@ def test_wrong_settings_of_advice(
         call_macro(macro, **arguments)
     for words in told:
         assert words in str(raised.value)
-    assert "Expected: " in str(raised.value)
+    assert "Fix: " in str(raised.value)
 
 
 @pytest.mark.parametrize(
@@ -897,7 +897,7 @@ WRONG_DEFAULTS: list[tuple[dict[str, Any], list[str]]] = [
     ({DEFAULTS: {"name": "a"}}, [f"{DEFAULTS}.name", "each ruleset has its own"]),
     ({DEFAULTS: {"outlink": "bypass"}}, [f"{DEFAULTS}.outlink", "in the rulesets that need it"]),
     ({DEFAULTS: {"bake_tme": "1s"}}, [f"{DEFAULTS} has an unknown field bake_tme", "did you mean bake_time?"]),
-    ({DEFAULTS: {"IDTemplate": "##n##"}}, [DEFAULTS, "SortNode's IDTemplate", "Expected: id."]),
+    ({DEFAULTS: {"IDTemplate": "##n##"}}, [DEFAULTS, "SortNode's IDTemplate", "Fix: id."]),
     ({DEFAULTS: {"bake_time": 60}}, [f'{DEFAULTS}.bake_time is "60"', "30s"]),
     ({DEFAULTS: {"session_size": "many"}}, [f"{DEFAULTS}.session_size", "a whole number"]),
     ({DEFAULTS: {"step": 2}, "resequencer__subscriptions": [{"name": "a", "match": "all"}]}, [DEFAULTS, "together with resequencer__subscriptions"]),
@@ -910,7 +910,7 @@ WRONG_DEFAULTS: list[tuple[dict[str, Any], list[str]]] = [
 def test_wrong_defaults(call_macro: Callable[..., None], variables: dict[str, Any], told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
         call_macro("_ruleset_entries", variables)
-    for words in [*told, "Expected: "]:
+    for words in [*told, "Fix: "]:
         assert words in str(raised.value)
 
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
+from jinja2 import nodes
 from lint import structure
 from lint.structure import ROOT, Project, Row
 
@@ -320,6 +321,21 @@ def test_a_passed_limit_fails_by_name(tmp_path: Path, capsys: pytest.CaptureFixt
     assert "lines of the longest file of the core       142    130  over" in printed
     assert "  macros/keys/rank.sql: 142" in printed
     assert structure.main(["--root", str(tmp_path), "--report"]) == 0
+
+
+def test_rows_are_given_only_fields_that_they_have() -> None:
+    """The macro row_of would pass over another name, and leave the field that was meant null."""
+    rows = structure.written_out(structure.ROOT / "macros/rows/row_fields.sql")
+    unknown = [
+        f"{path.name}: {given.key}"
+        for folder in ("macros", "models")
+        for path in (structure.ROOT / folder).rglob("*.sql")
+        for call in structure.parsed(path).find_all(nodes.Call)
+        if isinstance(call.node, nodes.Name) and call.node.name == "row_of"
+        for given in call.kwargs
+        if given.key not in rows[call.args[0].as_const()]
+    ]
+    assert not unknown
 
 
 def test_this_project_is_within_every_limit() -> None:

@@ -210,7 +210,7 @@ WRONG: list[tuple[Any, list[str]]] = [
     wrong({"ordered": {}, "correlate": ["k"]}, "a.correlate is set together with ordered", "group_by"),
     wrong({"ordered": {}, "kind": "instance", "correlate": ["k"]}, "a.correlate is set together with ordered"),
     wrong({"ordered": {}, "delivery": "unacknowledged"}, "a.delivery is set together with ordered"),
-    *(wrong({"ordered": {field: None}}, f"a.ordered.{field} is set", "left out") for field in ("name", "match", "outlink")),
+    *(wrong({"ordered": {field: None}}, f"a.ordered.{field} is set", "leave it out") for field in ("name", "match", "outlink")),
     wrong({"ordered": {"type": "claim"}}, "a.ordered.type is claim"),
     ([{"name": f"a{i}", "filter": "1 = 1"} for i in range(101)], ["has 101 filters", "at most 100"]),
     wrong_match(None, "x is null", "exists: false"),
@@ -262,7 +262,7 @@ WRONG: list[tuple[Any, list[str]]] = [
 def test_wrong_subscriptions(call_macro: Callable[..., Any], value: Any, told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
         call_macro("_subscriptions_setting", value=value)
-    for words in [SUBSCRIPTIONS, "Expected: ", *told]:
+    for words in [SUBSCRIPTIONS, "Fix: ", *told]:
         assert words in str(raised.value)
 
 
@@ -284,7 +284,7 @@ PIPELINES: list[tuple[Any, list[str]]] = [
 def test_wrong_pipelines(call_macro: Callable[..., Any], value: Any, told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
         call_macro("_pipelines_setting", value=value, has_subscriptions=True)
-    for words in ["resequencer__pipelines", "Expected: ", *told]:
+    for words in ["resequencer__pipelines", "Fix: ", *told]:
         assert words in str(raised.value)
 
 
@@ -331,7 +331,7 @@ WRONG_TOGETHER: list[tuple[dict[str, Any], list[str]]] = [
     ({"subscriptions": [{"name": "a", "match": "all", "ordered": {"bake_tme": "1s"}}]},
      ["resequencer__subscriptions a.ordered has an unknown field bake_tme", "did you mean bake_time?"]),
     ({"subscriptions": [{"name": "a", "match": "all", "ordered": {"zzz": 1}}]},
-     ["resequencer__subscriptions a.ordered has an unknown field zzz. Expected: one of", "docs/settings.md"]),
+     ["resequencer__subscriptions a.ordered has an unknown field zzz. Fix: one of", "docs/settings.md"]),
     ({"subscriptions": [{"name": "a", "match": "all", "ordered": {"bake_time": "60"}}]}, ["resequencer__subscriptions a.bake_time"]),
     ({"subscriptions": [{"name": "nohit", "match": "all", "ordered": {}}]}, ["resequencer__subscriptions[0].name is nohit"]),
     ({"subscriptions": [{"name": "a", "match": "all", "ordered": {"delivery": "acknowledged"}}]},
@@ -345,7 +345,7 @@ def test_what_does_not_go_together(
 ) -> None:
     with pytest.raises(CompilationError) as raised:
         call_macro("settings", {f"resequencer__{name}": value for name, value in variables.items()})
-    for words in ["Expected: ", *told]:
+    for words in ["Fix: ", *told]:
         assert words in str(raised.value)
 
 
@@ -448,7 +448,7 @@ def assert_stops(project: Project, told: list[str], **variables: Any) -> None:
     result = project.invoke("run", "--select", "resequencer__arrivals", **variables)
     assert not result.success
     text = failure_text(result)
-    for words in ["Expected: ", *told]:
+    for words in ["Fix: ", *told]:
         assert words in text, text
 
 
@@ -525,7 +525,7 @@ def test_subscriptions_that_are_rows(
         path.write_text(json.dumps(row) + "\n")
         with pytest.raises(CompilationError) as raised:
             definitions({"path": str(path)})
-        for words in [SUBSCRIPTIONS, "Expected: ", *told]:
+        for words in [SUBSCRIPTIONS, "Fix: ", *told]:
             assert words in str(raised.value)
     broken = tmp_path / "broken.json"
     broken.write_text('{"name": "a", "match": "all"}\n{"name": "b", "ma\n')
