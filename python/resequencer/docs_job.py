@@ -52,6 +52,16 @@ INTRODUCTION_ENDS = "\n## Run it"
 STEP = "step"
 """The tag that the page gives to models that are steps on the way to those for everybody."""
 
+WAY = "way"
+"""The tag that it gives to `ON_THE_WAY`: with every step the lineage is too long to be read."""
+
+ON_THE_WAY = (
+    *(f"int_resequencer__{step}" for step in ("routed", "entries", "admitted", "timely", "ready_contiguous")),
+    *("int_resequencer__verdicts", "resequencer__ledger"),
+    *(f"resequencer__{outlet}" for outlet in ("released", "bypass", "failure", "nohit", "pending")),
+)
+"""The models that decide about a numbered message, whatever its ruleset says (docs/why.md)."""
+
 _BEGINS_WITHOUT = '/^(int|stg|py)_/.test({name})?"":"tag:' + STEP + '"'
 
 CHANGES = {
@@ -155,7 +165,7 @@ def prepare(manifest: dict[str, Any], introduction: str) -> None:
     The first page is the project's own. (In the project the block is not called `__overview__`: it would then
     be the first page of every project that installs this one, too.) Of compiled queries each model shows its
     own alone, which makes the page a quarter as large. Types are those of the YAML files. Steps have the tag
-    `STEP`.
+    `STEP`, the main ones also `WAY`.
 
     Args:
         manifest: as dbt writes it; it is changed.
@@ -169,6 +179,8 @@ def prepare(manifest: dict[str, Any], introduction: str) -> None:
         node["extra_ctes"] = []
         if node["resource_type"] == "model" and not node["name"].startswith("resequencer__"):
             node["tags"] = [*node["tags"], STEP]
+        if node["name"] in ON_THE_WAY:
+            node["tags"] = [*node["tags"], WAY]
         for column in node["columns"].values():
             column["type"] = column["data_type"]
     package = manifest["metadata"]["project_name"]

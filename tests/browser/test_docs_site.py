@@ -9,6 +9,7 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import redirect_stdout
 from io import StringIO
+from itertools import pairwise
 from pathlib import Path
 from unittest.mock import patch
 from urllib.parse import quote
@@ -16,7 +17,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
-from resequencer.docs_job import INTRODUCTION_ENDS, STEP, main
+from resequencer.docs_job import INTRODUCTION_ENDS, ON_THE_WAY, STEP, WAY, main
 from resequencer.environment import BROWSER_VARIABLE, browser_command
 
 PROJECT = Path(__file__).parents[2]
@@ -287,6 +288,17 @@ def test_colours_say_what_a_model_is_for(page: Page, site: Path) -> None:
     assert colours.keys() == model_names()
     assert len({colours[model] for model in ROLES.values()}) == len(ROLES)
     assert set(colours.values()) == {colours[model] for model in ROLES.values()}
+
+
+def test_the_way_from_routed_to_the_outlets_can_be_read(page: Page, site: Path) -> None:
+    page.set_viewport_size({"width": 1600, "height": 560})
+    nodes = open_graph(page, site, f"tag:{WAY}")
+    page.wait_for_function(f"() => ({PAINTED_NODES})().every(painted => painted)")
+    photograph(page, "9-the-way")
+    assert {label for label, _, _ in nodes} == set(ON_THE_WAY)
+    assert page.evaluate(LETTERS) > 8
+    lines = {(begin, end) for begin, end, _, _ in page.evaluate(THROUGH)}
+    assert set(pairwise(ON_THE_WAY[: ON_THE_WAY.index(MODEL) + 1])) <= lines
 
 
 def test_the_lineage_ends_with_the_consumers(page: Page, site: Path) -> None:
