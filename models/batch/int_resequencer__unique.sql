@@ -1,9 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
-{#-
-    Ids that are unique for some time (unique_ids): the same one again within it, from its first on, is a repeat, whatever its key. The ledger
-    remembers the first ones (seen), each in the batch that it came in.
--#}
+{#- Ids that are unique for some time (unique_ids): the same one again within it, from its first on, is a repeat, whatever its key. -#}
+{#- The ledger remembers the first ones (seen), each in the batch that it came in. -#}
 -- depends_on: {{ ref('int_resequencer__batch') }}, {{ ref('int_resequencer__order_groups') }}
 with entries as (
 
@@ -120,7 +118,9 @@ final as (
 {% else %}
 final as (
 
-    select *, false as repeats_id
+    select
+        *,
+        false as repeats_id
     from entries
 
 )

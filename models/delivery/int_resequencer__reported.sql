@@ -76,7 +76,11 @@ timed as (
             when kind = 'action' and record.action_id is not null then array(record.action_id)
             else array(cast(intake as string), cast(place as string))
         end as identity
-    from (select * from taken_in union all select * from carried) as stated
+    from (
+        select * from taken_in
+        union all
+        select * from carried
+    ) as stated
 
 ),
 
