@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral') }}
 
-{#- The columns of the ledger's rows. To add one, add it here and to row ledger of macros/rows/row_fields.sql. -#}
+{#- The columns of the ledger's rows. To add one, add it here, to macros/rows/row_fields.sql and to the ledger's YAML. -#}
 with row_kinds as (
 
     select * from {{ ref('int_resequencer__row_kinds') }}
@@ -43,6 +43,7 @@ described as (
         case when has_arrival then {{ came_as() }}.intake end as intake,
         case when has_arrival then {{ came_as() }}.place end as place,
         -- What the message says. With subscriptions its body stays in resequencer__arrivals, and message.body is a hash.
+        -- stand_in_contents adds a `when` for each ruleset that says what its stand-ins have.
         case when is_message then message.sort_key end as sort_key,
         case when is_message then message.is_last end as is_last,
         case when is_message then message.sequence_total end as sequence_total,

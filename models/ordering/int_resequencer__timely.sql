@@ -10,7 +10,7 @@ with starting as (
 
 baking as (
 
-    -- One row per entry, with the moment at which it has baked; without a bake time of its own (T = 0) that is its own.
+    -- One row per entry, with the moment at which it has baked; with a bake time of 0 that is its arrival.
     -- All that an epoch holds bakes as its sender begins again (closes_at); what too large a gap has kept, as that is filled (resumes_at).
     select
         *,
