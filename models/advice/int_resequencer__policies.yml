@@ -90,6 +90,12 @@ models:
         description: 'How often a message is handed on in all before on_failure counts; null: it counts at once.'
       - name: max_stand_ins
         description: 'At most so many placeholders a gap (on_gap: stand_in); null: it has none.'
+      - name: counts_arrivals
+        description: 'Whether messages are numbered as they arrive (key_type: arrival).'
+      - name: follows
+        description: 'Whether each number is compared with those before it, as restart and max_gap need.'
+      - name: max_gap
+        description: 'How far a number may be ahead of the highest so far; null: any distance.'
       - name: on_failure
         description: 'What a failed delivery does to the messages after it.'
       - name: on_overflow

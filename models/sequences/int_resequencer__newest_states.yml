@@ -90,6 +90,8 @@ models:
         description: "Places in the order of release that were given up; null: none."
       - name: suspended_at
         description: "The number since which it waits for a decision; null: it does not."
+      - name: suspended_by
+        description: "The number above the gap that suspends the sequence."
       - name: suspends_us
         description: "Since when it waits for a decision, or will."
       - name: begins_at
