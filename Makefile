@@ -112,10 +112,10 @@ browser: setup
 broker: setup
 	@$(BIN)/python -m resequencer.environment broker
 
-# Two workers, each with a Spark of its own, take one file of tests after the other. pytest comes last in each command, so
+# Two workers, each with a Spark of its own, take one group of tests after the other. pytest comes last in each command, so
 # that its closing line is the last of the output.
 PYTEST = SPARK_SUBMIT_OPTS='$(LARGE_PAGES) "-XX:SharedArchiveFile=$(CLASSES).jsa"' $(BIN)/pytest
-TWO_WORKERS := -n 2 --dist loadfile --no-loadscope-reorder --durations=20
+TWO_WORKERS := -n 2 --dist loadgroup --no-loadscope-reorder --durations=20
 
 test: setup ## Run the quick checks and tests. ARGS="-k name" runs only that test, of any suite but the long one.
 ifeq ($(value ARGS),)
@@ -134,9 +134,15 @@ else
 	$(PYTEST) -m 'integration and not long' $(value ARGS)
 endif
 
-test-long: setup browser broker ## Run the tests that take hours, which CI leaves out.
-	RESEQUENCER_TIMES_EXAMPLES=40 $(BIN)/pytest tests/oracle --timeout 0
-	$(BIN)/pytest -m long --timeout 0 $(value ARGS)
+# tests/README.md describes the parts. TIMES=5 makes populations and soaks five times as large.
+PART ?= mutants ordering routing oracle inputs kills servers histories messagebox
+TIMES ?= 1
+test-long: setup browser broker ## Run the tests that CI leaves out, part by part. PART=mutants runs one part.
+	$(if $(filter oracle,$(PART)),RESEQUENCER_TIMES_EXAMPLES=$$((5 * $(TIMES))) $(BIN)/pytest tests/oracle -n 2 -m 'not long' --timeout 0)
+	@for part in $(PART); do \
+		echo "Part $$part"; \
+		RESEQUENCER_TIMES_EXAMPLES=$(TIMES) $(PYTEST) -m "long(part='$$part')" $(TWO_WORKERS) --timeout 0 $(value ARGS) || failed=1; \
+	done; [ -z "$$failed" ]
 
 bench: setup broker ## Measure what the project costs; takes hours. ARGS="--arrivals 200000 --only a b" for less, ARGS=--help says what.
 	$(BIN)/python -m bench $(value ARGS)

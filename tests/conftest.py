@@ -11,13 +11,11 @@ from unittest.mock import patch
 
 import pytest
 from dbt.adapters.factory import FACTORY
-from dbt.cli.main import dbtRunner
 from pyspark import SparkContext
 from tests.java import LONG_LIFE, PLANS_ONCE
 from tests.remembering import remember_what_texts_give
-from tests.scenarios.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, spark_settings
+from tests.scenarios.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, compiling
 
-_numbers = itertools.count(1)
 remember_what_texts_give()
 
 # One test after the other in one process needs more than a run. Tests that start a process give it what the profile does.
@@ -25,41 +23,48 @@ DRIVER_MEMORY = "6g"
 
 # What starts Sparks of its own comes first and what takes seconds last: so both workers have something to do to the end.
 ORDER = ("adapter", "scenarios", "browser", "oracle", "advice", "structure", "unit")
+# These start first. At the end one of them would leave the other worker idle.
+LONGEST = ("shared_lake", "test_upgrade.py", "test_exactness.py", "test_messagebox_random.py")
+
+# `make test` has the shared lake of scenarios, and these lakes of random sequences.
+QUICK = ("tests/scenarios/test_exactness.py", "tests/scenarios/test_messagebox_random.py")
+PARTS = ("mutants", "ordering", "routing", "oracle", "inputs", "kills", "servers", "histories", "messagebox")
 
 
-# The lakes of `make test`. Each holds many scenarios: plain ordering, all features, deliveries and the MessageBox.
-QUICK = (
-    "tests/scenarios/test_exactness.py::test_every_run_agrees_with_the_oracle",
-    "tests/scenarios/test_exactness.py::test_all_modes_at_once_agree_with_the_oracle",
-    "tests/scenarios/test_flow_chart.py::test_what_the_tables_say",
-    "tests/scenarios/test_flow_chart.py::test_throughput_is_measured_by_what_is_reported",
-    "tests/scenarios/test_messagebox_random.py::test_random_cases[",
-)
+def is_in_shared_lake(item) -> bool:
+    scenario = item.get_closest_marker("scenario")
+    return scenario is not None and not scenario.args[0].is_alone
 
 
 def is_integration(item) -> bool:
-    """Whether a test needs Spark, a process or a browser, and is not of a lake in QUICK."""
+    """Whether a test needs Spark, a process or a browser, and is not in a lake of `make test`."""
     fixtures = set(item.fixturenames)
-    makes_own_lake = (
-        item.nodeid.startswith("tests/scenarios/") and "lake" in fixtures and "call_macro" not in fixtures
-    )
     is_slow = (
-        makes_own_lake
+        ("lake" in fixtures and "call_macro" not in fixtures)
         or fixtures & {"spark", "new_project"}
         or item.nodeid.startswith(("tests/adapter/", "tests/browser/"))
     )
-    return bool(is_slow) and not item.nodeid.startswith(QUICK)
+    return bool(is_slow) and not item.nodeid.startswith(QUICK) and not is_in_shared_lake(item)
+
+
+def group_of(item) -> str:
+    """One worker runs all tests of a group, so that they share their fixtures."""
+    return "shared_lake" if is_in_shared_lake(item) else item.path.name
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the integration tests, and put the files in an order (`--no-loadscope-reorder` keeps it)."""
-    for item in filter(is_integration, items):
-        item.add_marker(pytest.mark.integration)
+    """Mark each test's suite and group, and put the groups in an order (`--no-loadscope-reorder` keeps it)."""
+    for item in items:
+        long = item.get_closest_marker("long")
+        if long is not None and long.kwargs.get("part") not in PARTS:
+            raise pytest.UsageError(f"{item.nodeid} is long, so it needs a part: one of {', '.join(PARTS)}")
+        if is_integration(item):
+            item.add_marker(pytest.mark.integration)
+        item.add_marker(pytest.mark.xdist_group(group_of(item)))
     places = {Path(__file__).parent / folder: place for place, folder in enumerate(ORDER)}
     items.sort(key=lambda item: max((places.get(folder, 0) for folder in item.path.parents), default=0))
-    # The longest file starts first. At the end it would leave the other worker idle.
-    items.sort(key=lambda item: item.path.name != "test_upgrade.py")
+    items.sort(key=lambda item: (*LONGEST, group_of(item)).index(group_of(item)))
 
 
 @pytest.fixture(scope="session")
@@ -86,12 +91,10 @@ def lake(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Iterator[P
 @pytest.fixture
 def new_project(lake: Path, tmp_path: Path) -> Iterator[Callable[[], Project]]:
     """Make projects with a schema and a landing folder of their own."""
+    numbers = itertools.count(1)
 
     def make() -> Project:
-        number = next(_numbers)
-        landing = tmp_path / f"landing_{number}"
-        landing.mkdir()
-        return Project(schema=f"test_{os.getpid()}_{number}", landing=landing)
+        return Project.in_folder(tmp_path / f"project_{next(numbers)}")
 
     yield make
     forget_tables()
@@ -120,23 +123,18 @@ def verdicts_only(project: Project) -> None:
 @pytest.fixture
 def compiled_queries(project: Project) -> Iterator[None]:
     """Spark runs the queries of this test's project as code it has compiled, as those of a large run."""
-    project.variables["compile_from"] = 0
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
-    settings = {
-        "spark.sql.codegen.wholeStage": "true",
-        "spark.sql.codegen.factoryMode": "FALLBACK",
-        "spark.sql.adaptive.enabled": "true",
-        "spark.sql.files.minPartitionNum": "2",
-    }
-    with spark_settings(settings):
+    with compiling(project):
         yield
 
 
 @pytest.fixture(scope="module")
-def call_macro(lake: Path) -> Callable[..., Any]:
+def call_macro(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Callable[..., Any]:
     """Calls a macro as dbt calls it; what it returns."""
-    parse = ["--quiet", "parse", "--no-partial-parse", "--target-path", str(lake / "target")]
-    manifest = dbtRunner().invoke(parse).result
+    project = Project.in_folder(
+        tmp_path_factory.mktemp("macros"), variables={"landing": {"format": "json", "path": "seeds/landing"}}
+    )
+    assert project.invoke("parse").success
+    manifest = project.manifest
     adapter = FACTORY.lookup_adapter("sparksession")
 
     def call(macro: str, variables: dict[str, Any] | None = None, **arguments: Any) -> Any:

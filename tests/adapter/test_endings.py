@@ -63,7 +63,7 @@ ENDLESS_STEP = (
     ("number", "where"),
     [
         (signal.SIGTERM, "in a model"),
-        pytest.param(signal.SIGINT, "in a hook", marks=pytest.mark.long),
+        pytest.param(signal.SIGINT, "in a hook", marks=pytest.mark.long(part="servers")),
         (signal.SIGINT, "in a model"),
         (signal.SIGINT, "in a step"),
     ],

@@ -82,7 +82,7 @@ def test_a_python_without_fcntl_leaves_it_to_derby(tmp_path: Path) -> None:
     assert finished.stdout.strip() == "False", finished.stderr
 
 
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 def test_lake_in_use_is_said_where_only_derby_noticed(tmp_path: Path) -> None:
     project = small_project(tmp_path / "project", spark_settings(tmp_path))
     # A Java that holds the metastore: the session of a first dbt, kept open.
@@ -174,7 +174,7 @@ def _statement(project: Path) -> str:
     return " ".join((project / "target" / "run" / "small" / "models" / "one.sql").read_text().split())
 
 
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 def test_views_of_any_length(tmp_path: Path) -> None:
     columns = ", ".join(f"'{number:040}' as c{number}" for number in range(2000))
     project = small_project(

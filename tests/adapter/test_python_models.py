@@ -13,7 +13,7 @@ import pytest
 ROOT = Path(__file__).parents[2]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 @pytest.mark.parametrize("target", ["embedded", "connect"])
 def test_suite(target: str, tmp_path: Path) -> None:
     suite = Path(__file__).parent / "suite"

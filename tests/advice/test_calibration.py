@@ -27,7 +27,7 @@ def test_intervals_hold_in_short(kind: str) -> None:
     assert kind in markdown([row])
 
 
-@pytest.mark.long
+@pytest.mark.long(part="oracle")
 @pytest.mark.parametrize("target", [0.01, 0.001])
 @pytest.mark.parametrize("kind", KINDS)
 def test_intervals_hold(kind: str, target: float) -> None:
@@ -38,7 +38,7 @@ def test_intervals_hold(kind: str, target: float) -> None:
 
 
 @pytest.mark.skipif(not UPLINKS.exists(), reason="the uplinks are not bundled")
-@pytest.mark.parametrize("slice_hours", [pytest.param(6, marks=pytest.mark.long), 24])
+@pytest.mark.parametrize("slice_hours", [6, 24])
 def test_intervals_hold_on_real_arrivals(slice_hours: int) -> None:
     arrivals = uplinks().drop_duplicates(["sequence_id", "sequence_number"])
     counts = slice_counts(arrivals.assign(lateness_ms=lateness_ms(arrivals)), slice_hours * HOUR_MS)

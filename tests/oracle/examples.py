@@ -1,8 +1,8 @@
-"""How many random cases a property of the oracle is tried on."""
+"""The size of random tests and soaks."""
 
 from __future__ import annotations
 
 import os
 
-# As many times as in `make test`: `make test-long` asks for more.
+# It multiplies the examples of a property, the sequences of a large population, and the kills of a soak.
 TIMES = int(os.environ.get("RESEQUENCER_TIMES_EXAMPLES", "1"))

@@ -119,7 +119,7 @@ def test_the_page_has_the_query() -> None:
 
 def test_the_query_says_the_same(lake: Any, project: Project) -> None:
     """As docs/processors.md has it, over many sequences at once."""
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     spark = SparkSession.active()
     handover, outcomes, expected = [], [], []
     for seed in range(3_000):

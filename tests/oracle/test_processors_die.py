@@ -134,7 +134,7 @@ def play(rng: random.Random) -> Session:
     return session
 
 
-@pytest.mark.parametrize("count", [3_000, pytest.param(100_000, marks=pytest.mark.long)])
+@pytest.mark.parametrize("count", [3_000, pytest.param(100_000, marks=pytest.mark.long(part="oracle"))])
 def test_whoever_dies(count: int) -> None:
     again = 0
     for seed in range(count):

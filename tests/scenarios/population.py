@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import json
 import zlib
+from collections.abc import Iterator
+from contextlib import nullcontext
 from dataclasses import dataclass, fields, replace
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
@@ -42,7 +43,7 @@ from tests.oracle.strategies import (
     value_rulesets,
     written_in_parts,
 )
-from tests.scenarios.project import Project
+from tests.scenarios.project import Project, compiling
 
 # One unit of time of the oracle is one millisecond here: the smallest duration a ruleset can name. Its zero is a tick of
 # every heartbeat that is drawn.
@@ -454,9 +455,8 @@ def land(project: Project, population: list[Sequence], run: int) -> None:
 
 def land_drops(project: Project, population: list[Sequence], run: int) -> None:
     """Let operators ask in one run for what they throw away."""
-    folder = project.landing.parent / "actions"
-    folder.mkdir(exist_ok=True)
-    project.variables["actions"] = {"format": "json", "path": str(folder)}
+    if "actions" not in project.variables:
+        project.add_inputs("actions")
     actions = [
         {
             "action_id": f"{number} {run} {place}",
@@ -470,8 +470,7 @@ def land_drops(project: Project, population: list[Sequence], run: int) -> None:
         for number, sequence in enumerate(population)
         for place, drop in enumerate(sequence.drops[run] if sequence.drops else ())
     ]
-    text = "".join(json.dumps(action) + "\n" for action in actions)
-    (folder / f"run-{run}.json").write_text(text, encoding="utf-8")
+    project.report("actions", f"run-{run}.json", actions)
 
 
 def record(ruleset: Ruleset, arrival: Arrival | Claim, place: int, number: int) -> dict[str, Any]:
@@ -740,3 +739,27 @@ def disagreements(
             told = [f"  run {n} (clock {clocks[n]}): {arrivals}" for n, arrivals in enumerate(landed)]
             texts.append((sum(map(len, landed)), "\n".join([str(sequence.ruleset), *told, *wrong])))
     return [text for _, text in sorted(texts)]
+
+
+def run_by_run(
+    project: Project, population: list[Sequence], clocks: list[int], compiles_last: bool = False
+) -> Iterator[int]:
+    """Land what arrives for each run, and run; the number of the run."""
+    for run, clock in enumerate(clocks):
+        land(project, population, run)
+        advise(project, population, run)
+        run_once = project.run_again if run else project.run
+        with compiling(project) if compiles_last and run == len(clocks) - 1 else nullcontext():
+            run_once(rulesets=rulesets(population), as_of=moment(clock))
+        yield run
+
+
+def run_and_compare(
+    project: Project, population: list[Sequence], clocks: list[int], compiles_last: bool = False
+) -> None:
+    for run in run_by_run(project, population, clocks, compiles_last):
+        wrong = disagreements(project, population, clocks, run)
+        assert not wrong, f"after run {run}, {len(wrong)} of {len(population)} sequences\n" + "\n".join(
+            wrong[:5]
+        )
+        assert miscounted(project) == []

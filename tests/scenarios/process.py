@@ -15,7 +15,7 @@ from typing import Any
 
 from tests.java import FEW_ROWS, SHORT_LIFE
 from tests.reporting import count_runs
-from tests.scenarios.project import ROOT
+from tests.scenarios.project import ROOT, Project
 
 # A process has one kind of Spark session, and that of the tests is another.
 READ_TABLES = """
@@ -34,9 +34,8 @@ class ProcessProject:
     schema: str
     landing: Path
     environment: Mapping[str, str] = field(default_factory=dict)
-    is_tuned: bool = (
-        True  # False: profiles.yml as users have it, with its memory, partitions and Java options
-    )
+    # False: dbt parses for itself, and has the memory, partitions and Java options of profiles.yml.
+    is_tuned: bool = True
 
     @classmethod
     def in_lake(cls, home: Path, landing: Path, **environment: str) -> ProcessProject:
@@ -52,9 +51,11 @@ class ProcessProject:
     def start(self, *arguments: str, name: str = "run", **variables: Any) -> subprocess.Popen[str]:
         """Begins a `dbt run`, with target and log folders of this name and a process group of its own."""
         count_runs()
-        return self._start(
-            ["dbt.cli.main", "--no-use-colors", "run"], *self._arguments(name, variables), *arguments
-        )
+        dbt = ["dbt.cli.main"]
+        if self.is_tuned:
+            manifest = Project(self.schema, self.landing).saved_manifest(**variables)
+            dbt = ["tests.scenarios.manifests", str(manifest)]
+        return self._start([*dbt, "--no-use-colors", "run"], *self._arguments(name, variables), *arguments)
 
     def follow(self, every: str, *arguments: str, **variables: Any) -> subprocess.Popen[str]:
         """Begins a run that stays, with target and log folders and a process group of its own."""
@@ -129,6 +130,18 @@ def wait_for(process: subprocess.Popen[str], text: str) -> str:
         if text in last:
             break
     return last
+
+
+def kill_while_writing(process: subprocess.Popen[str], text: str, table: Path) -> set[Path]:
+    """Kills a run, with its Java, once it has said the text and then begun a file of the table. Returns its files there."""
+    files = set(table.glob("*/*/*.parquet"))
+    assert text in wait_for(process, text)
+    while process.poll() is None and set(table.glob("*/*/*.parquet")) == files:
+        time.sleep(0.02)
+    os.killpg(process.pid, signal.SIGKILL)
+    process.communicate()
+    assert not left_running(process.pid)
+    return set(table.glob("*/*/*.parquet")) - files
 
 
 def left_running(group: int) -> list[str]:

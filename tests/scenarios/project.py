@@ -6,43 +6,31 @@ import gc
 import gzip
 import json
 import os
-import re
 import shutil
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 from dbt.cli.main import dbtRunner, dbtRunnerResult
 from dbt.contracts.graph.manifest import Manifest
 from dbt.contracts.graph.nodes import SqlNode
-from dbt.parser.manifest import extended_mashumuro_decoder
+from pyspark.errors import PySparkRuntimeError
 from pyspark.sql import Row, SparkSession
 from tests.reporting import count_runs
+from tests.scenarios.manifests import Edit, asked_by_parsing, edited, load, put_into_schema
 from tests.small_tables import tune_for_small_tables
 
 from resequencer.follow import forget_compiled
 
 ROOT = Path(__file__).resolve().parents[2]
-# Settings that change no model's place in the graph, nor its configuration (test_parsing.py): they matter to a run only.
-OF_A_RUN = {
-    "as_of", "rulesets", "ruleset_defaults", "columns", "policies", "forwarding", "landing", "compile_from", "max_undecodable",
-    "max_skipped_ranges", "retain", "tidy_every", "producer", "advice_slice", "what_if_from", "what_if_to", "sequence_class",
-    "pipelines", "publisher", "max_references", "failover", "progress_after",
-}  # fmt: skip
-# Settings of which parsing asks only whether they are there, and in which form: what they hold matters to a run.
-CONTENTS = {
-    "subscriptions", "throughput", "resend", "deliveries", "actions", "arrivals_relation", "arrivals_cursor",
-    "arrivals_cursor_by", "arrivals_lookback",
-}  # fmt: skip
 # What parsing the project gave, by what it asked for; all projects of a process share it.
-_parsed: dict[str, Manifest] = {}
+_parsed: dict[Path, Manifest] = {}
 # The variable that names where pytest's workers leave it for one another.
 PARSED_FOLDER = "RESEQUENCER_TEST_PARSED"
-# The schema that each of them is for now.
-_schemas: dict[int, str] = {}
 # Views that only tests about them look at: making them is most of a short run.
 LEFT_OUT = ("path:models/flow", "path:models/delivery", "resequencer__session_history")
 ABOUT_SEQUENCES = (
@@ -68,10 +56,28 @@ class Project:
     profiles: Path = ROOT
     stands: bool = False  # no file of `root` changes between two calls
     leaves_out: list[str] = field(default_factory=lambda: list(LEFT_OUT))
+    edits: list[Edit] = field(default_factory=list)
     parsed_with: dict[str, Any] = field(default_factory=dict, repr=False)
     manifest: Manifest | None = field(default=None, repr=False)
     quiet: bool = True
     callbacks: list[Callable[[Any], None]] = field(default_factory=list, repr=False)
+
+    @classmethod
+    def in_folder(cls, folder: Path, **fields: Any) -> Project:
+        """A project with a new schema, and with its landing place in the folder."""
+        (folder / "landing").mkdir(parents=True)
+        return cls(f"test_{uuid4().hex[:12]}", folder / "landing", **fields)
+
+    def add_inputs(self, *kinds: str) -> None:
+        """Gives it a folder for `deliveries`, or one for `actions`, or both."""
+        for kind in kinds:
+            folder = self.landing.with_name(f"{self.landing.name}_{kind}")
+            folder.mkdir()
+            self.variables[kind] = {"format": "json", "path": str(folder)}
+
+    def report(self, kind: str, name: str, records: Sequence[dict[str, Any]]) -> None:
+        """Puts one file of `deliveries` or `actions` into their folder."""
+        replace(self, landing=Path(self.variables[kind]["path"])).land(name, records)
 
     def land(self, name: str, records: Sequence[dict[str, Any] | str]) -> Path:
         """Put one file of records (JSON objects, or lines as they are) into the landing place."""
@@ -94,37 +100,49 @@ class Project:
         if self.root != ROOT and not self.stands:  # its files may have changed
             return self._dbt(None, command, settings, *arguments)
         if not self._is_parsed_with(settings):
-            asked = f"{self.root} {asked_by_parsing(settings)}"
-            if asked not in _parsed:
-                parsed = self._parse(asked, settings)
-                if not parsed.success:
-                    return parsed
-                _parsed[asked] = parsed.result
+            file = self._manifest_file(settings)
+            if not file.exists() and not (parsed := self._parse(settings)).success:
+                return parsed
+            if file not in _parsed:
+                _parsed[file] = load(file)
                 # It stays, so Python need not look through it for garbage again.
                 gc.collect()
                 gc.freeze()
-            self.manifest, self.parsed_with = _parsed[asked], without_clock(settings)
+            self.manifest, self.parsed_with = _parsed[file], without_clock(settings)
         assert self.manifest is not None
         self.manifest.nodes.pop(INLINE_QUERY, None)  # dbt leaves it there, and then takes no second one
         put_into_schema(self.manifest, self.schema)
-        return self._dbt(self.manifest, command, settings, *arguments)
+        with edited(self.manifest, self.edits):
+            return self._dbt(self.manifest, command, settings, *arguments)
 
-    def _parse(self, asked: str, settings: dict[str, Any]) -> dbtRunnerResult:
-        """Parse the project, unless another worker has done so."""
-        shared = Path(os.environ[PARSED_FOLDER]) / sha256(asked.encode()).hexdigest()
-        if shared.exists():
-            schema, _, packed = shared.read_bytes().partition(b"\n")
-            manifest = Manifest.from_msgpack(packed, decoder=extended_mashumuro_decoder)
-            manifest.build_flat_graph()
-            _schemas[id(manifest)] = schema.decode()
-            return dbtRunnerResult(success=True, result=manifest)
+    def saved_manifest(self, **variables: Any) -> Path:
+        """A file with the manifest of these settings, for another process."""
+        settings = self._settings(variables)
+        file = self._manifest_file(settings)
+        if not file.exists():
+            parsed = self._parse(settings)
+            assert parsed.success, parsed.exception
+        return file
+
+    def start_spark(self) -> None:
+        """Starts this process's Spark as dbt starts it, unless it runs."""
+        try:
+            SparkSession.active()
+        except PySparkRuntimeError:
+            assert Project(self.schema, self.landing).invoke("run-operation", "validate_settings").success
+
+    def _manifest_file(self, settings: dict[str, Any]) -> Path:
+        asked = f"{self.root} {asked_by_parsing(settings)}"
+        return Path(os.environ[PARSED_FOLDER]) / sha256(asked.encode()).hexdigest()
+
+    def _parse(self, settings: dict[str, Any]) -> dbtRunnerResult:
+        """Parses the project, and saves the manifest for all workers."""
         parsed = self._dbt(None, "parse", settings)
         if parsed.success:
-            _schemas[id(parsed.result)] = self.schema
-            packed = (self.landing.parent / "target" / "partial_parse.msgpack").read_bytes()
-            unfinished = shared.with_suffix(f".{os.getpid()}")
-            unfinished.write_bytes(f"{self.schema}\n".encode() + packed)
-            unfinished.replace(shared)
+            file = self._manifest_file(settings)
+            unfinished = file.with_suffix(f".{os.getpid()}")
+            shutil.copy(self.landing.parent / "target" / "partial_parse.msgpack", unfinished)
+            unfinished.replace(file)
         return parsed
 
     def _settings(self, variables: dict[str, Any]) -> dict[str, Any]:
@@ -178,6 +196,18 @@ class Project:
             stored = ["+resequencer__ledger"]
         return self.run("--select", *stored, *arguments, **variables)
 
+    def test(self, *arguments: str, **variables: Any) -> None:
+        """dbt's data tests must pass."""
+        result = self.invoke("test", *arguments, "--exclude", "test_type:unit", **variables)
+        assert result.success, failure_text(result)
+        assert result.result.results, "no test is selected"
+
+    def refusal(self, *arguments: str, **variables: Any) -> str:
+        """One `dbt run` that must fail; what it says."""
+        result = self.invoke("run", *arguments, **variables)
+        assert not result.success
+        return failure_text(result)
+
     def compiled(self, texts: Iterable[str]) -> list[str]:
         """What Jinja makes of each text, compiled at once."""
         inline = "{# one text #} " + " as next_one, ".join(texts)
@@ -191,6 +221,7 @@ class Project:
 
     def query(self, sql: str) -> list[Row]:
         """Rows of a query; `{s}` stands for the schema."""
+        self.start_spark()
         rows: list[Row] = SparkSession.active().sql(sql.format(s=self.schema)).collect()
         return rows
 
@@ -207,23 +238,6 @@ class Project:
         return {row["outlet"]: row["n"] for row in rows if row["n"]}
 
 
-def asked_by_parsing(settings: dict[str, Any]) -> str:
-    """What parsing asks of the settings, as a text: what it gives is the same where this is the same."""
-    asked = {
-        name: form(value) if name in CONTENTS else value
-        for name, value in settings.items()
-        if name not in OF_A_RUN and value is not None
-    }
-    return json.dumps(asked, sort_keys=True, default=str)
-
-
-def form(value: Any) -> tuple[Any, ...]:
-    """What macros ask of a setting while dbt parses: what it is, its format, and (`has_ordered`) whether an entry is ordered."""
-    if isinstance(value, list):
-        return ("list", any(isinstance(entry, dict) and entry.get("ordered") is not None for entry in value))
-    return (type(value).__name__, value.get("format") if isinstance(value, dict) else None)
-
-
 @contextmanager
 def spark_settings(settings: Mapping[str, str]) -> Iterator[SparkSession]:
     """The session with other settings, for the time being."""
@@ -231,31 +245,31 @@ def spark_settings(settings: Mapping[str, str]) -> Iterator[SparkSession]:
     before = {name: spark.conf.get(name) for name in settings}
     for name, value in settings.items():
         spark.conf.set(name, value)
-    yield spark
-    for name, previous in before.items():
-        spark.conf.set(name, str(previous))
+    try:
+        yield spark
+    finally:
+        for name, previous in before.items():
+            spark.conf.set(name, str(previous))
 
 
-def put_into_schema(manifest: Manifest, schema: str) -> None:
-    """What has been parsed for the schema of one project becomes that of another."""
-    before, _schemas[id(manifest)] = _schemas[id(manifest)], schema
-    if before == schema:
-        return
-    graph = manifest.flat_graph
-    for name, node in manifest.nodes.items():
-        of_graph = graph["nodes"][name]
-        node.schema = of_graph["schema"] = schema + node.schema.removeprefix(before)
-        relation_name = getattr(node, "relation_name", None)
-        if relation_name:
-            relation_name = re.sub(rf"^(`?){before}\b", rf"\g<1>{schema}", relation_name)
-            node.relation_name = of_graph["relation_name"] = relation_name
-    # What the project itself keeps there is about the lake of the run before.
-    for name in [name for name in graph if name.startswith("_resequencer_")]:
-        del graph[name]
+@contextmanager
+def compiling(project: Project) -> Iterator[None]:
+    """Within the block Spark compiles the project's queries, and adapts them, as it does in a large run."""
+    project.start_spark()
+    settings = {
+        "spark.sql.codegen.wholeStage": "true",
+        "spark.sql.codegen.factoryMode": "FALLBACK",
+        "spark.sql.adaptive.enabled": "true",
+        "spark.sql.files.minPartitionNum": "2",
+    }
+    project.variables["compile_from"] = 0
+    with spark_settings(settings):
+        yield
+    del project.variables["compile_from"]
 
 
 def without_clock(settings: dict[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in settings.items() if name != "as_of"}
+    return {name: value for name, value in settings.items() if name not in ("as_of", "compile_from")}
 
 
 def copy_of_project(root: Path) -> Path:

@@ -132,8 +132,7 @@ def fill_table(project: Project, recipe: Recipe) -> None:
     relation = recipe.variables["arrivals_relation"]
     table = f"{project.schema}.{relation.split('.')[-1]}"
     project.variables |= {"arrivals_relation": table, "landing": None}
-    assert project.invoke("parse").success
-    project.invoke("run-operation", "validate_settings")  # Spark stands, though the table does not
+    project.start_spark()
     spark = SparkSession.active()
     spark.sql(f"create schema if not exists {project.schema}")
     spark.sql(recipe.create.replace(relation, table))

@@ -112,16 +112,9 @@ def what_happened(project: Project) -> dict[str, tuple[int, ...]]:
     return figures
 
 
-@pytest.mark.parametrize(
-    "beside_runs_of",
-    [
-        [["crowded", "repeated"]],
-        [[policy["name"]] for policy in POLICIES],
-    ],
-)
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_what_if_is_what_a_run_with_that_policy_gives(
-    project: Project, new_project: Callable[[], Project], beside_runs_of: list[list[str]]
+    project: Project, new_project: Callable[[], Project]
 ) -> None:
     project.land("a.json", [*arrivals()])
     settings: dict[str, Any] = {"as_of": CLOCK, "rulesets": RULESETS, "policies": POLICIES, "advice": True}
@@ -147,7 +140,8 @@ def test_what_if_is_what_a_run_with_that_policy_gives(
     others = ("bypassed_count", "failed_count")
     for row in project.query("select * from {s}.resequencer__what_if where policy = 'as_set'"):
         assert [row[name] for name in others] == [row[f"actual_{name}"] for name in others]
-    for names in beside_runs_of:
+    # Policies that change different rulesets share a run.
+    for names in (["hasty"], ["patient"], ["ranked"], ["late_start"], ["static"], ["crowded", "repeated"]):
         policies = [policy for policy in POLICIES if policy["name"] in names]
         other = new_project()
         other.land("a.json", [*arrivals()])
@@ -209,7 +203,7 @@ def message(number: int, minute: int, second: int = 0, body: str = "order") -> d
     return {"sequence_id": body, "sequence_number": number, "arrived_at": moment, "body": body}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_every_ruleset_has_its_rows(project: Project) -> None:
     project.land("a.json", [message(1, 0), message(3, 0, 1), message(2, 0, body="talk")])
     policies = [{"name": "short", "rulesets": ["quiet", "rest"], "bake_time": "10s"}]
@@ -333,7 +327,7 @@ def test_a_report_is_made_without_a_run(
     assert tables.runs["seconds"].between(0.1, 600).all()
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_the_report_is_of_a_run_with_advice(lake: Path, tmp_path: Path) -> None:
     os.environ["RESEQUENCER_SCHEMA"] = f"report_{os.getpid()}"
     variables = {

@@ -93,7 +93,7 @@ def in_force(project: Project) -> list[int]:
 
 
 @pytest.mark.parametrize("initial_seconds", [1_800, 10])
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_what_is_advised_by_a_run_holds_for_the_next(project: Project, initial_seconds: int) -> None:
     """With real advice, below the first bake time and above: a day of messages, 2 % late by up to 8 minutes."""
     chance = random.Random(7)
@@ -128,7 +128,7 @@ def test_what_is_advised_by_a_run_holds_for_the_next(project: Project, initial_s
     assert in_force(project) == [1_000 * initial_seconds, advised, advised]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_nothing_to_do_is_nothing_done(project: Project) -> None:
     """Lower advice is counted by batches; by itself it makes none, but where it comes into force."""
     population = draw_sequences("advised", 5, 7, 4)

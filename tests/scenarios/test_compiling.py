@@ -24,7 +24,7 @@ def state() -> tuple[str, ...]:
 @pytest.fixture
 def session_compiles(project: Project) -> Iterator[None]:
     """The session of its own accord compiles, as it does outside of these tests."""
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     session = SparkSession.active()
     before = state()
     for values in (COMPILED, before):
@@ -81,7 +81,7 @@ def test_a_setting_is_put_back(project: Project) -> None:
         found: str | None = SparkSession.active().conf.get(name, None)
         return found
 
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     rule = EXCLUDED.replace("Filters", "Project")
     for own in (None, EXCLUDED):
         if own is not None:

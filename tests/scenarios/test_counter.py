@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
+from tests.oracle.examples import TIMES
 from tests.scenarios.process import ProcessProject, wait_for
 from tests.scenarios.project import Project
 
@@ -63,8 +64,6 @@ def test_messages_are_numbered_worked_on_in_parallel_and_back_in_order(
     loaded: list[dict[str, Any]] = []
     late = ""
     loaded += load(tmp_path / "events", 1, list("aabab"))
-    assert project.invoke("run-operation", "validate_settings", landing={"path": str(tmp_path)}, arrivals_relation=None,
-                          arrivals_cursor=None).success  # Spark stands  # fmt: skip
     project.query(f"create database if not exists {project.schema}")
     project.query(
         f"create table {results} (event_id string, device string, sequence_number bigint, finished_at timestamp, job bigint) using delta"
@@ -102,17 +101,17 @@ def test_messages_are_numbered_worked_on_in_parallel_and_back_in_order(
         assert [row.message_id for row in left] == order
 
 
-@pytest.mark.long
+@pytest.mark.long(part="kills")
 def test_a_counter_that_is_killed_gives_no_number_twice(lake: Path, tmp_path: Path, project: Project) -> None:
     chance = random.Random(5)
     victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     loaded: list[dict[str, Any]] = []
     settings: dict[str, Any] = {"counter": counter_of(tmp_path / "events")}
     killed = 0
-    for number in range(1, 7):
+    for number in range(1, 2 * TIMES + 1):
         loaded += load(tmp_path / "events", number, chance.choices("abcd", k=20))
-        for _ in range(3):
+        for _ in range(2):
             process = victim.start(*COUNTER, **settings)
             wait_for(process, "START sql incremental model")
             end = Timer(chance.random() * 20, os.killpg, (process.pid, signal.SIGKILL))

@@ -5,10 +5,9 @@ Some sequences wait for outcomes of deliveries, are stopped by failures and go o
 
 from __future__ import annotations
 
-import itertools
-import json
 import os
 import random
+import shutil
 import signal
 import subprocess
 import time
@@ -18,7 +17,8 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.scenarios.process import ProcessProject, left_running, wait_for
+from tests.oracle.examples import TIMES
+from tests.scenarios.process import ProcessProject, kill_while_writing, left_running, wait_for
 from tests.scenarios.project import LEFT_OUT, Project
 from tests.scenarios.tables import STORED, stored_differences
 
@@ -32,6 +32,7 @@ RULESETS = [
     },
     {"name": "waits"},
 ]
+LEDGER = ("--select", "+resequencer__ledger")
 KINDS = ("long", "short", "delivered")
 # By what dbt prints when they begin, in this order. Clean-up follows every second batch of the ledger.
 PHASES = {
@@ -61,7 +62,7 @@ def land_same(project: Project, number: int, draw: random.Random) -> None:
     project.land(f"{number:03}.json", records)
 
 
-def report_same(folders: dict[str, Path], number: int, draw: random.Random) -> None:
+def report_same(project: Project, number: int, draw: random.Random) -> None:
     """One file each: outcomes of what came a run ago, of some twice and of some never, and what an operator does."""
     about = max(number - 1, 0)
     delivered = [sequence for sequence in range(6) if KINDS[sequence % 3] == "delivered"]
@@ -77,8 +78,7 @@ def report_same(folders: dict[str, Path], number: int, draw: random.Random) -> N
         for sequence in delivered
     ]  # fmt: skip
     for name, rows in (("deliveries", deliveries), ("actions", actions)):
-        lines = "".join(f"{json.dumps(row)}\n" for row in rows)
-        (folders[name] / f"{number:03}.json").write_text(lines)
+        project.report(name, f"{number:03}.json", rows)
 
 
 def at(minute: int, draw: random.Random) -> str:
@@ -127,51 +127,67 @@ def data_files(warehouse: Path) -> dict[str, int]:
     }
 
 
-# In CI one kill while the first ledger is created; else every run is killed in each phase before it is left to do its work.
-@pytest.mark.parametrize(
-    ("kills", "phases"),
-    [
-        (1, ["ledger"]),
-        pytest.param(50, [*PHASES], marks=[pytest.mark.long, pytest.mark.timeout(3 * 3600)]),
-    ],
-)
-def test_killed_runs_leave_what_undisturbed_ones_do(
-    project: Project, lake: Path, tmp_path: Path, kills: int, phases: list[str]
+def land_run(project: Project, number: int, draw: random.Random) -> dict[str, Any]:
+    """Lands the files of a run. Returns its settings."""
+    if not number:
+        project.add_inputs("deliveries", "actions")
+    land_same(project, number, draw)
+    report_same(project, number, draw)
+    clock = f"2026-05-01T00:{number + 1:02}:00Z"
+    return project.variables | {"rulesets": RULESETS, "as_of": clock, "tidy_every": 2, "keep_versions": "0s"}
+
+
+def age_files(*warehouses: Path) -> None:
+    """A clean-up leaves the files of the last hour alone."""
+    for warehouse in warehouses:
+        for file in warehouse.glob("*/*/*/*.parquet"):
+            os.utime(file, (0, 0))
+
+
+def test_a_run_with_carried_state_is_killed_while_it_writes_the_ledger(
+    project: Project, lake: Path, tmp_path: Path
 ) -> None:
-    draw = random.Random(kills)
+    draw = random.Random(1)
     victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
-    folders = {name: tmp_path / name for name in ("deliveries", "actions")}
-    for folder in folders.values():
-        folder.mkdir()
+    project.run(*LEDGER, **land_run(project, 0, draw))
+    assert project.query("select 1 from {s}.resequencer__ledger where disposition = 'pending'")
+    shutil.copytree(lake / "warehouse" / f"{project.schema}.db", victim.warehouse())
+
+    settings = land_run(project, 1, draw)
+    begins = PHASES["ledger"].format(schema=victim.schema)
+    orphans = kill_while_writing(
+        victim.start(*LEDGER, **settings), begins, victim.warehouse() / "resequencer__ledger"
+    )
+    assert orphans
+    age_files(victim.warehouse())
+    victim.run(*LEDGER, **settings)
+    project.run(*LEDGER, **settings)
+    assert stored_differences(SparkSession.active().sql, project.schema, victim.warehouse()) == []
+    assert [file for file in orphans if file.exists()] == [], (
+        "the clean-up removes the files of the killed run"
+    )
+
+
+@pytest.mark.long(part="kills")
+def test_killed_runs_leave_what_undisturbed_ones_do(project: Project, lake: Path, tmp_path: Path) -> None:
+    """Each run is killed in each phase before it is left to do its work. Every second run cleans up."""
+    draw = random.Random(TIMES)
+    victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
     undisturbed = lake / "warehouse" / f"{project.schema}.db"
     killed: list[str] = []
     seconds: dict[str, float] = {}
-    for number in itertools.count():
-        land_same(project, number, draw)
-        report_same(folders, number, draw)
-        settings: dict[str, Any] = {
-            "rulesets": RULESETS, "as_of": f"2026-05-01T00:{number + 1:02}:00Z", "tidy_every": 2, "keep_versions": "0s",
-            **{name: {"format": "json", "path": str(folder)} for name, folder in folders.items()},
-        }  # fmt: skip
-        # A clean-up leaves the files of the last hour alone.
-        for file in (*victim.warehouse().glob("*/*/*/*.parquet"), *undisturbed.glob("*/*/*/*.parquet")):
-            os.utime(file, (0, 0))
+    for number in range(2 * TIMES + 2):
+        settings = land_run(project, number, draw)
+        age_files(victim.warehouse(), undisturbed)
         project.run(**settings)
-        is_tidied = number % 2 == 1  # batches are counted from 1
-        is_disturbed = len(killed) < kills
-        for phase in phases:
-            if is_disturbed and (is_tidied or phase != "clean-up"):
-                delay = draw.random() * seconds.get(phase, UNKNOWN_SECONDS)
-                if kill(victim, phase, delay, **settings):
-                    killed.append(f"{delay:.1f} s into {phase} of run {number}")
+        # The last two runs are undisturbed, so that a clean-up finds all that killed runs have left.
+        for phase in PHASES if number < 2 * TIMES else ():
+            delay = draw.random() * seconds.get(phase, UNKNOWN_SECONDS)
+            if (number % 2 or phase != "clean-up") and kill(victim, phase, delay, **settings):
+                killed.append(f"{delay:.1f} s into {phase} of run {number}")
         for phase, took in run_timed(victim, **settings).items():
-            # Where much had been done before the kill little was left to do.
             seconds[phase] = max(took, seconds.get(phase, 0.0))
         differences = stored_differences(SparkSession.active().sql, project.schema, victim.warehouse())
-        assert not differences, f"after {killed[-len(phases) :]}: {differences[:3]}"
-        # For who looks on, with `pytest -s`.
-        print(f"run {number} as undisturbed, {len(killed)} killed so far", flush=True)
-        if len(killed) >= kills and (kills == 1 or (is_tidied and not is_disturbed)):
-            break
-    # What runs left that died while they wrote goes with the next clean-up.
-    assert kills == 1 or data_files(victim.warehouse()) == data_files(undisturbed), killed
+        assert not differences, f"after {killed}: {differences[:3]}"
+    assert len(killed) >= 4 * TIMES, killed
+    assert data_files(victim.warehouse()) == data_files(undisturbed), killed

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
+from tests.oracle.examples import TIMES
 from tests.scenarios.project import Project, failure_text
 from tests.scenarios.tables import table_contents
 from tests.scenarios.test_follow import looked
@@ -26,8 +27,6 @@ def create(project: Project, table: str = COLUMNS, **settings: Any) -> None:
         "landing": None, "arrivals_relation": f"{project.schema}.events", "arrivals_cursor": "offset", "arrivals_cursor_by": "partition",
         "rulesets": [{"name": "ev", "key_type": "arrival"}], **settings,
     }  # fmt: skip
-    assert project.invoke("run-operation", "validate_settings", landing={"format": "json", "path": str(project.landing)},
-                          arrivals_relation=None, arrivals_cursor=None, arrivals_cursor_by=None, arrivals_lookback=None).success  # fmt: skip
     project.query("create schema if not exists {s}")
     project.query(
         f"create table {{s}}.events ({table}) using delta tblproperties ('delta.columnMapping.mode' = 'name')"
@@ -51,6 +50,16 @@ def read(project: Project) -> Counter[str]:
     return Counter(row["message_id"] for row in rows)
 
 
+def take_in(project: Project, *arguments: str) -> None:
+    """Copies the new rows into the arrivals. That decides which rows are read, so no ledger is needed."""
+    project.run("--select", "resequencer__arrivals", "resequencer__missed_rows", *arguments, as_of=AFTER)
+
+
+def copied(project: Project) -> Counter[str]:
+    ids = "select get_json_object(raw_record, '$.message_id') from {s}.resequencer__arrivals where kind = 'record'"
+    return Counter(row[0] for row in project.query(ids))
+
+
 def missed(project: Project) -> dict[str, int]:
     return {
         row["cursor"]: row["count"] for row in project.query("select * from {s}.resequencer__missed_rows")
@@ -69,23 +78,23 @@ def test_each_row_is_read_once(project: Project) -> None:
     assert [one["message_id"] for one in released] == ["0-1000", "0-1001"]
     expected = Counter(["0-1000", "0-1001", "1-5"])
     assert read(project) == expected
-    project.run_again(as_of=AFTER)
+    take_in(project)
     assert len(project.query("select 1 from {s}.resequencer__arrivals where kind = 'file'")) == 2
 
     # Below the other's newest; at the newest, the same row and another one; partitions that are new; no cursor.
     insert(
-        project, row(1, 6), row(0, 1001), row(0, 1001, "tie"), row(-1, 1), row(7, 3), row(None, 3), row(2, 1)
+        project, row(1, 6), row(0, 1001), row(0, 1001, "tie"), row(-1, 1), row(7, 3), row(None, 3), row(2, 0)
     )
     project.query("insert into {s}.events (partition, message_id) values (0, 'nowhere')")
     with project.heard() as told:
-        project.run_again(as_of=AFTER)
+        take_in(project)
     assert any("1 rows of" in line and "is null, so nothing tells" in line for line in told)
-    expected += Counter(["1-6", "0-1001", "tie", "-1-1", "7-3", "None-3", "2-1"])
-    assert read(project) == expected
-    # Only in the partition of null, and in none of the others.
-    insert(project, row(None, 3), row(None, 4))
+    expected += Counter(["1-6", "0-1001", "tie", "-1-1", "7-3", "None-3", "2-0"])
+    assert copied(project) == expected
+    # In the partition of null, and at a cursor of zero beside a new partition.
+    insert(project, row(None, 3), row(None, 4), row(2, 0, "at zero"), row(3, 1))
     project.run_again(as_of=AFTER)
-    expected += Counter(["None-3", "None-4"])
+    expected += Counter(["None-3", "None-4", "at zero", "3-1"])
     assert read(project) == expected
     assert not missed(project)
     with project.heard() as told:
@@ -95,14 +104,17 @@ def test_each_row_is_read_once(project: Project) -> None:
         "select file_path, place, count(*) from {s}.resequencer__arrivals where kind = 'record' group by 1, 2 having count(*) > 1"
     )
     assert not places
+    before = looked(project, as_of=AFTER)
+    assert looked(project, as_of=AFTER).since(before.marks) == []
 
     # Below the newest and beyond the lookback of none nothing is looked at; --full-refresh looks at all.
     insert(project, row(0, 999, "below"))
-    project.run_again(as_of=AFTER)
-    assert read(project) == expected
+    assert looked(project, as_of=AFTER).since(before.marks) == ["arrivals landed"]
+    take_in(project)
+    assert copied(project) == expected
     project.run_again("--full-refresh", as_of=AFTER)
-    project.run_again(as_of=AFTER)
-    assert read(project) == expected + Counter(["below"])
+    take_in(project)
+    assert read(project) == copied(project) == expected + Counter(["below"])
 
 
 @dataclass
@@ -132,10 +144,9 @@ class Model:
     ("by", "runs", "seed"),
     [
         ("partition", 4, 1),
-        *(pytest.param(by, 8, seed, marks=pytest.mark.long) for by in ("partition", ["sequence_id", "partition"]) for seed in (2, 3)),
+        *(pytest.param(["sequence_id", "partition"], 8, seed, marks=pytest.mark.long(part="histories")) for seed in range(2, 2 + TIMES)),
     ],
 )  # fmt: skip
-@pytest.mark.usefixtures("verdicts_only")
 def test_rows_at_below_and_above_the_cursor_are_read_as_they_should(
     project: Project, by: str | list[str], runs: int, seed: int
 ) -> None:
@@ -159,9 +170,9 @@ def test_rows_at_below_and_above_the_cursor_are_read_as_they_should(
             rows.append(row(partition, offset, name))
         insert(project, *rows)
         arguments = ("--full-refresh",) if rebuilds else ()
-        (project.run_again if number else project.run)(*arguments, as_of=AFTER)
+        take_in(project, *arguments)
         model.run(there, rebuilds)
-        assert read(project) == Counter(name for _, name in model.read.elements())
+        assert copied(project) == Counter(name for _, name in model.read.elements())
         expected = Counter(str(offset) for (_, offset), _ in model.missed.elements())
         assert missed(project) == expected
 
@@ -219,7 +230,7 @@ def test_columns_of_all_types_are_read_as_in_the_table(project: Project) -> None
     assert table_contents(SparkSession.active().sql, project.schema) == there
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> None:
     create(project, "topic string, part string, at timestamp_ntz, message_id string", arrivals_cursor="at", arrivals_cursor_by=["topic", "part"],
            arrivals_lookback="10m", columns={"arrived_at": "at", "sequence_id": "_raw_file"})  # fmt: skip
@@ -235,17 +246,17 @@ def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> 
         ("a", "/null", "07:00:00", "text"),
         ("1e2", "2026-01-01", "07:00:00", "looks"),
     )
-    project.run(as_of=AFTER)
+    take_in(project)
     put(("a", "1", "11:50:00", "within"), ("a", "1", "11:49:59", "below"), ("a", "1", "10:19:59", "far below"),
         ("a", None, "07:55:00", "null again"), ("a", "/null", "07:00:00.000001", "text again"), ("a", "", "01:00:00", "empty"),
         ("1e2", "2026-01-01", "06:59:59.999999", "looks again"))  # fmt: skip
     with project.heard() as told:
-        project.run_again(as_of=AFTER)
-        project.run_again(as_of=AFTER)
+        take_in(project)
+        take_in(project)
     expected = Counter(
         ["first", "null", "text", "looks", "within", "null again", "text again", "empty", "looks again"]
     )
-    assert read(project) == expected
+    assert copied(project) == expected
     warned = [line for line in told if "have turned up too late, with at from 2026-01-01 11:49:59" in line]
     assert len([line for line in warned if "1 rows of" in line]) >= 1
     ((cursor, count, seen),) = project.query(
@@ -258,32 +269,32 @@ def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> 
     }  # fmt: skip
 
     # What was missed, a --full-refresh takes in, and what no run can know of as well; then nothing is new.
-    project.run_again("--full-refresh", as_of=AFTER)
+    take_in(project, "--full-refresh")
     expected += Counter(["below", "far below"])
-    assert read(project) == expected
+    assert copied(project) == expected
     assert not missed(project)
     put(("a", "1", "11:49:59", "below"))
-    project.run_again(as_of=AFTER)
-    assert (read(project), sum(missed(project).values())) == (expected, 1)
+    take_in(project)
+    assert (copied(project), sum(missed(project).values())) == (expected, 1)
 
 
 def change_a_row(project: Project) -> None:
     """Of three rows that a run has read the second becomes another."""
     create(project, arrivals_lookback=5)
     insert(project, row(0, 1), row(0, 2), row(0, 3))
-    project.run(as_of=AFTER)
+    take_in(project)
     project.query("update {s}.events set sequence_number = 7 where message_id = '0-2'")
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_rows_that_have_changed_are_not_read_twice(project: Project) -> None:
     change_a_row(project)
     insert(project, row(0, 2, "unclear"), row(0, 3, "found"))
-    project.run_again(as_of=AFTER)
+    take_in(project)
     expected = Counter(["0-1", "0-2", "0-3", "found"])
     for _ in range(2):
-        assert (read(project), missed(project)) == (expected, {"2": 1})
-        project.run_again(as_of=AFTER)
+        assert (copied(project), missed(project)) == (expected, {"2": 1})
+        take_in(project)
 
 
 @pytest.mark.usefixtures("verdicts_only")
@@ -320,7 +331,7 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
     assert "resequencer__columns.body" in refused(columns={"body": "no_such_column"})
 
     # A lake keeps to the way in which it began to count.
-    project.run(as_of=AFTER)
+    project.run("--select", "+resequencer__ledger", as_of=AFTER)
     told = refused(arrivals_cursor_by=None)
     assert "counted by whole numbers, and until now they were counted by offset of each partition" in told
     told = refused(arrivals_cursor_by=["partition", "sequence_id"])
@@ -336,25 +347,14 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
     )
     other = Project(schema=f"{project.schema}_landing", landing=project.landing)
     other.land("a.json", [])
-    other.run(as_of=AFTER)
+    other.run("--select", "+resequencer__ledger", as_of=AFTER)
     told = failure_text(other.invoke("run", as_of=AFTER, **project.variables))
     assert (
         "counted by offset of each partition, and until now they were taken from resequencer__landing" in told
     )
 
 
-@pytest.mark.long
-def test_a_run_that_stays_sees_what_is_new(project: Project) -> None:
-    create(project)
-    insert(project, row(0, 10), row(1, 1))
-    project.run(as_of="now")
-    before = looked(project)
-    assert looked(project).since(before.marks) == []
-    insert(project, row(1, 2))
-    assert looked(project).since(before.marks) == ["arrivals landed"]
-
-
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_rows_go_to_subscriptions(project: Project) -> None:
     create(project, subscriptions=[{"name": "all", "match": "all"}], arrivals_lookback=2, rulesets=None)
     insert(project, row(0, 10), row(0, 10), row(1, 1))
@@ -369,7 +369,7 @@ def test_rows_go_to_subscriptions(project: Project) -> None:
     assert missed(project) == {"7": 1}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_what_has_been_forgotten_is_not_read_again(project: Project) -> None:
     create(project, arrivals_lookback=5, retain="1d", tidy_every=2)
     insert(project, row(0, 10), row(1, 1))

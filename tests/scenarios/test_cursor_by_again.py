@@ -8,51 +8,43 @@ from collections import Counter
 import pytest
 from pyspark.sql import SparkSession
 from tests.scenarios.project import Project
-from tests.scenarios.test_cursor_by import AFTER, change_a_row, create, insert, missed, read, row
+from tests.scenarios.test_cursor_by import (
+    change_a_row,
+    copied,
+    create,
+    insert,
+    missed,
+    read,
+    row,
+    take_in,
+)
 
 
-@pytest.mark.usefixtures("verdicts_only")
-def test_a_partition_that_is_new_beside_one_that_is_known(project: Project) -> None:
-    create(project)
-    insert(project, row(0, 1000))
-    project.run(as_of=AFTER)
-    insert(project, row(0, 1001), row(1, 0), row(None, 7))
-    project.run_again(as_of=AFTER)
-    expected = Counter(["0-1000", "0-1001", "1-0", "None-7"])
-    assert read(project) == expected
-    # A cursor of zero is one, too.
-    insert(project, row(1, 0, "tie"), row(2, 1))
-    project.run_again(as_of=AFTER)
-    assert read(project) == expected + Counter(["tie", "2-1"])
-    assert not missed(project)
-
-
-@pytest.mark.usefixtures("verdicts_only")
 def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Project) -> None:
     create(project, arrivals_lookback=2)
     insert(project, *(row(partition, offset) for partition in (0, 1) for offset in (100, 101, 102)))
-    project.run(as_of=AFTER)
+    take_in(project)
     insert(project, row(0, 95, "below"))
-    project.run_again(as_of=AFTER)
+    take_in(project)
     assert missed(project) == {"95": 1}
-    project.run_again("--full-refresh", as_of=AFTER)
+    take_in(project, "--full-refresh")
     assert not missed(project)
     insert(project, row(1, 101, "late"))
-    project.run_again(as_of=AFTER)
+    take_in(project)
     expected = Counter(f"{partition}-{offset}" for partition in (0, 1) for offset in (100, 101, 102))
     expected += Counter(["below", "late"])
-    assert read(project) == expected
+    assert copied(project) == expected
 
     # What was missed, and is gone by then: nothing is new, and nothing is missed any more.
     insert(project, row(1, 96, "gone"))
-    project.run_again(as_of=AFTER)
+    take_in(project)
     assert missed(project) == {"96": 1}
     project.query("delete from {s}.events where message_id = 'gone'")
-    project.run_again("--full-refresh", as_of=AFTER)
+    take_in(project, "--full-refresh")
     assert not missed(project)
     insert(project, row(0, 101, "late again"), row(1, 101, "late again"))
-    project.run_again(as_of=AFTER)
-    assert read(project) == expected + Counter(["late again"] * 2)
+    take_in(project)
+    assert copied(project) == expected + Counter(["late again"] * 2)
     assert not missed(project)
 
 
@@ -79,18 +71,18 @@ def test_what_retain_has_forgotten_is_not_new_beside_a_missed_row(project: Proje
     assert not read(project).keys() & {"0-101", "0-102", "below"}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_rows_beside_one_that_has_changed_are_missed_behind_a_full_refresh(project: Project) -> None:
     change_a_row(project)
     insert(project, row(0, 2, "unclear"))
     expected = Counter(["0-1", "0-2", "0-3"])
     # It cannot be told which of the two is new.
     for arguments in ((), ("--full-refresh",), (), ("--full-refresh",)):
-        project.run_again(*arguments, as_of=AFTER)
-        assert (read(project), missed(project)) == (expected, {"2": 1})
+        take_in(project, *arguments)
+        assert (copied(project), missed(project)) == (expected, {"2": 1})
     project.query("update {s}.events set sequence_number = 1 where message_id = '0-2'")
-    project.run_again("--full-refresh", as_of=AFTER)
-    assert (read(project), missed(project)) == (expected + Counter(["unclear"]), {})
+    take_in(project, "--full-refresh")
+    assert (copied(project), missed(project)) == (expected + Counter(["unclear"]), {})
 
 
 # Of partitions that are no whole number, and of several columns.
@@ -102,7 +94,7 @@ PARTITIONS: dict[str, list[str | None]] = {
 }
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 @pytest.mark.parametrize("by", ["topic", ["topic", "day", "amount", "is_first"]])
 def test_a_run_reads_no_more_of_a_row_than_whether_it_is_new(project: Project, by: str | list[str]) -> None:
     create(
@@ -137,14 +129,14 @@ def test_a_run_reads_no_more_of_a_row_than_whether_it_is_new(project: Project, b
     expected = put(100) + put(200)
     look("'yes'")
     project.variables["arrivals_relation"] = f"{project.schema}.seen_events"
-    project.run(as_of=AFTER)
+    take_in(project)
     expected += put(201)
     # Whoever looks at the rest of an old row does not come back.
     look("case when offset < 199 then cast(raise_error('read again') as string) else 'yes' end")
-    project.run_again(as_of=AFTER)
+    take_in(project)
     # And late ones, at the same cursor.
     put(200)
-    project.run_again(as_of=AFTER)
+    take_in(project)
     expected += Counter({name: 1 for name in expected if name.endswith("-200")})
-    assert read(project) == expected
+    assert copied(project) == expected
     assert not missed(project)

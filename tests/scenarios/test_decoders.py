@@ -372,7 +372,7 @@ def sql(parsed: Project) -> dict[str, str]:
 
 
 # dbt-spark sets it off; whoever calls a macro in a query of another session may have it on.
-@pytest.fixture(params=["false", pytest.param("true", marks=pytest.mark.long)], ids=["lenient", "ansi"])
+@pytest.fixture(params=["false", "true"], ids=["lenient", "ansi"])
 def session(sql: dict[str, str], request: pytest.FixtureRequest) -> Iterator[SparkSession]:
     """A session with ANSI mode off and on, somewhere else than in UTC."""
     settings = {"spark.sql.ansi.enabled": request.param, "spark.sql.session.timeZone": "America/New_York"}

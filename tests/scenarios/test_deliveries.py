@@ -2,51 +2,67 @@
 
 from __future__ import annotations
 
-import json
 import random
-import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
-from itertools import chain
-from pathlib import Path
+from dataclasses import astuple, dataclass
+from itertools import product
 from typing import Any, get_args
 
 import pytest
 from tests.oracle.deliveries import BY_ITS_LAST, Arrival, Deliveries, Policy, Report
+from tests.oracle.examples import TIMES
 from tests.scenarios.project import Project, failure_text
 
 SECOND = 1_000_000
-CLOCKS = (20, 35, 60)
-CLOCKS_IN_CI = CLOCKS[1:]
-EXPIRES = 15
-SUSPENDS = 5
-MAX_ATTEMPTS, RETRY_AFTER = 3, 2
 ACTIONS = ["resume", "resume", "skip", "skip", "resend", "gap_fill", "gap_fill", "terminate", "close"]
-RULESETS = [
-    {
-        "name": f"{delivery}_{on_failure}{retries}{expires}",
-        "match": {"properties": [{"rule": f"^{delivery}_{on_failure}{retries}{expires}$"}]},
-        "delivery": delivery,
-        "on_failure": on_failure,
-    }
-    | ({"max_attempts": MAX_ATTEMPTS, "retry_after": f"{RETRY_AFTER}s"} if retries else {})
-    | ({"expire_after": f"{EXPIRES}s"} if expires else {})
-    for delivery in ("acknowledged", "unacknowledged")
-    for on_failure in get_args(Policy)
-    for retries in ("", "_retries")
-    for expires in ("", "_expires")
-] + [
-    {
-        "name": f"{delivery}_suspend_expires_gaps",
-        "match": {"properties": [{"rule": f"^{delivery}_suspend_expires_gaps$"}]},
-        "delivery": delivery,
-        "expire_after": f"{EXPIRES}s",
-        "bake_time": f"{SUSPENDS}s",
-        "on_gap": "suspend",
-    }
-    for delivery in ("acknowledged", "unacknowledged")
+
+
+@dataclass(frozen=True)
+class Rules:
+    """A ruleset. Durations are seconds, and 0 means none."""
+
+    delivery: str
+    on_failure: Policy
+    max_attempts: int = 1
+    retry_after: int = 0
+    expire_after: int = 0
+    suspends_after: int = 0
+
+    @property
+    def name(self) -> str:
+        return "_".join(map(str, astuple(self)))
+
+    def settings(self) -> dict[str, Any]:
+        durations = {
+            "retry_after": self.retry_after,
+            "expire_after": self.expire_after,
+            "bake_time": self.suspends_after,
+        }
+        return (
+            {"name": self.name, "match": {"properties": [{"rule": f"^{self.name}$"}]}}
+            | {"delivery": self.delivery, "on_failure": self.on_failure}
+            | {name: f"{seconds}s" for name, seconds in durations.items() if seconds}
+            | ({"max_attempts": self.max_attempts} if self.max_attempts > 1 else {})
+            | ({"on_gap": "suspend"} if self.suspends_after else {})
+        )
+
+
+def all_rules(retries: list[tuple[int, int]], silences: list[tuple[int, int]]) -> list[Rules]:
+    """Each kind of delivery and policy, with each (max_attempts, retry_after) and each (expire_after, suspends_after)."""
+    kinds = product(("acknowledged", "unacknowledged"), get_args(Policy), retries, silences)
+    return [Rules(delivery, policy, *retry, *silence) for delivery, policy, retry, silence in kinds]
+
+
+IN_CI = [
+    *all_rules([(1, 0), (3, 2)], [(0, 0), (15, 0)]),
+    *(
+        Rules(delivery, "suspend", expire_after=15, suspends_after=5)
+        for delivery in ("acknowledged", "unacknowledged")
+    ),
 ]
+AT_LENGTH = all_rules([(1, 0), (2, 0), (2, 3), (3, 0), (3, 3)], [(0, 0), (15, 0), (15, 5)])
+BY_NAME = {rules.name: rules for rules in (*IN_CI, *AT_LENGTH)}
 
 
 def moment(second: int) -> str:
@@ -54,21 +70,11 @@ def moment(second: int) -> str:
 
 
 @pytest.fixture
-def delivered(project: Project, tmp_path: Path) -> Project:
+def delivered(project: Project) -> Project:
     """A project with places where deliveries and actions land."""
     project.leaves_out = []
-    for name in ("deliveries", "actions"):
-        (tmp_path / name).mkdir()
-        project.variables[name] = {"format": "json", "path": str(tmp_path / name)}
+    project.add_inputs("deliveries", "actions")
     return project
-
-
-def report(project: Project, name: str, file: str, rows: list[dict[str, Any]]) -> None:
-    """Put one file of deliveries or actions where they land; it appears whole."""
-    folder = Path(project.variables[name]["path"])
-    hidden = folder / f"_{file}"
-    hidden.write_text("".join(f"{json.dumps(row)}\n" for row in rows))
-    hidden.rename(folder / file)
 
 
 @dataclass(frozen=True)
@@ -167,13 +173,13 @@ def land(project: Project, population: list[Drawn], run: int) -> None:
             else:
                 deliveries.append(told)
     project.land(f"{run}.jsonl", messages)
-    report(project, "deliveries", f"{run}.jsonl", deliveries)
-    report(project, "actions", f"{run}.jsonl", actions)
+    project.report("deliveries", f"{run}.jsonl", deliveries)
+    project.report("actions", f"{run}.jsonl", actions)
 
 
 def expected(drawn: Drawn, runs: int) -> Deliveries:
     """What the oracle says after so many runs."""
-    delivery, on_failure = re.sub("_retries|_expires|_gaps", "", drawn.ruleset).split("_", 1)
+    rules = BY_NAME[drawn.ruleset]
     arrivals: list[Arrival] = []
     reports: list[Report] = []
     clock = drawn.clocks[runs - 1]
@@ -190,12 +196,13 @@ def expected(drawn: Drawn, runs: int) -> Deliveries:
             at_us = max(row["at"], clock_before or 0) * SECOND
             reports.append(Report(at_us, was_late, row["at"] * SECOND, **about, run=run))
     oracle = Deliveries(
-        delivery == "acknowledged",
-        on_failure,  # type: ignore[arg-type]
-        EXPIRES * SECOND if "_expires" in drawn.ruleset else None,
-        *((MAX_ATTEMPTS, RETRY_AFTER * SECOND) if "_retries" in drawn.ruleset else ()),
+        rules.delivery == "acknowledged",
+        rules.on_failure,
+        rules.expire_after * SECOND or None,
+        rules.max_attempts,
+        rules.retry_after * SECOND,
+        suspends_us=rules.suspends_after * SECOND or None,
     )
-    oracle.suspends_us = SUSPENDS * SECOND if "_gaps" in drawn.ruleset else None
     oracle.follow(arrivals, reports, clock * SECOND)
     return oracle
 
@@ -252,7 +259,7 @@ def run_and_compare(project: Project, population: list[Drawn], dispositions: dic
     stood: list[list[Any]] = []
     for run, clock in enumerate(clocks):
         land(project, population, run)
-        (project.run if run == 0 else project.run_again)(rulesets=RULESETS, as_of=moment(clock))
+        (project.run if run == 0 else project.run_again)(as_of=moment(clock))
         wrong = list(disagreements(project, population, run + 1))
         assert not wrong, f"run {run}: {len(wrong)}\n" + "\n".join(wrong[:4])
         stood.append(states(project, "session_state", f"{run + 1} as batch_id"))
@@ -264,7 +271,7 @@ def run_and_compare(project: Project, population: list[Drawn], dispositions: dic
     for run, state in enumerate(stood):
         newest = {row[:2]: row for row in history if row[-1] <= run + 1}
         assert [row[:-1] for row in newest.values()] == [row[:-1] for row in state], f"as of batch {run + 1}"
-    project.run_again("--full-refresh", rulesets=RULESETS, as_of=moment(clocks[-1]))
+    project.run_again("--full-refresh", as_of=moment(clocks[-1]))
     wrong = list(disagreements(project, population, len(clocks)))
     assert not wrong, f"rebuilt: {len(wrong)}\n" + "\n".join(wrong[:4])
 
@@ -279,17 +286,27 @@ def states(project: Project, table: str, batch: str) -> list[tuple[Any, ...]]:
 
 
 @pytest.mark.parametrize(
-    ("clocks", "count"), [(CLOCKS_IN_CI, 8), pytest.param(CLOCKS, 100, marks=pytest.mark.long)]
+    ("rulesets", "clocks", "count"),
+    [
+        (IN_CI, (35, 60), 8),
+        pytest.param(AT_LENGTH, (20, 35, 60), 20 * TIMES, marks=pytest.mark.long(part="routing")),
+    ],
+    ids=["short", "long"],
 )
 def test_every_run_agrees_with_the_oracle(
-    delivered: Project, call_macro: Callable[..., Any], clocks: tuple[int, ...], count: int
+    delivered: Project,
+    call_macro: Callable[..., Any],
+    rulesets: list[Rules],
+    clocks: tuple[int, ...],
+    count: int,
 ) -> None:
     rng = random.Random(count)
-    names = [str(ruleset["name"]) for ruleset in RULESETS]
+    delivered.variables["rulesets"] = [rules.settings() for rules in rulesets]
+    names = [rules.name for rules in rulesets]
     population = [
-        draw(rng, clocks, name, f"{name}{n}")
-        for name in names
-        for n in range(count * (3 if name.endswith("_gaps") else 1))
+        draw(rng, clocks, rules.name, f"{rules.name}_{n}")
+        for rules in rulesets
+        for n in range(max(count, 24) if rules.suspends_after else count)
     ]
     population += [drawn for name in names for drawn in at_one_time(clocks, name)]
     run_and_compare(delivered, population, call_macro("ledger_dispositions"))
@@ -317,118 +334,6 @@ def rows(project: Project, table: str, columns: str, sequence_id: str) -> list[t
     ]
 
 
-@pytest.mark.long
-def test_a_failure_from_reception_to_completion(delivered: Project) -> None:
-    """The story of spec 000 (BizTalk), and the arrows of the flow chart of spec 002 (Service Bus), three runs each.
-
-    In BizTalk the sequence stops at the message that could not be sent until the issue is fixed; what was received and
-    what was sent is remembered, only the failed message is sent again, and then the rest follows. The other sequences
-    do not notice.
-    """
-    rulesets = [
-        {
-            "name": name,
-            "match": {"properties": [{"rule": f"^{name}$"}]},
-            "delivery": "acknowledged",
-            "on_failure": policy,
-        }
-        for name, policy in [("biztalk", "suspend"), ("bus", "dead_letter"), ("parks", "park")]
-    ]
-    settings = {"rulesets": rulesets, "resend": {"wait": "1h"}}
-    arrivals = [message("a", number, second) for number, second in [(3, 0), (5, 1), (1, 2), (2, 3), (4, 4)]]
-    arrivals[1]["is_last"] = True
-    arrivals += [message("other", 1, 1), message("other", 2, 1), message("gap", 1, 1), message("gap", 3, 1)]
-    arrivals += [message(s, n, 1, rule="bus", is_last=n == 3) for s in ("c", "d") for n in (1, 2, 3)]
-    arrivals += [message("p", n, 1, rule="parks") for n in (1, 2, 3)]
-    delivered.land("1.json", arrivals)
-    report(delivered, "deliveries", "1.json", [
-        outcome("a-1", "delivered", 3), outcome("a-2", "failed", 5, "connection refused"), outcome("other-1", "delivered", 6),
-        outcome("c-1", "delivered", 2), outcome("c-2", "failed", 3, "poison"), outcome("d-1", "failed", 2, "poison"),
-        outcome("p-1", "failed", 4, "wrong address"), outcome("gap-1", "delivered", 5),
-    ])  # fmt: skip
-    delivered.run(as_of=moment(10), **settings)
-    # Received: all five. Sent: 1 and 2. The sequence has stopped, atomically, at 2.
-    assert rows(delivered, "released", "sequence_number, released_at", "a") == [(1, 2), (2, 3)]
-    assert rows(delivered, "pending", "sequence_number, reason, blocked_by, blocked_count", "a") == [
-        (3, "suspended", 2, 3), (4, "suspended", 2, 3), (5, "suspended", 2, 3),
-    ]  # fmt: skip
-    state = "status, status_reason, next_expected, deferred_count, suspended_at_number"
-    assert rows(delivered, "session_state", state, "a") == [("suspended", "failed_delivery", 3, 3, 2)]
-    assert rows(delivered, "released", "sequence_number, released_at", "other") == [(1, 1), (2, 6)]
-    # Not next in sequence: deferred. Next: processed; no success: to the dead letters, and on to the next deferred.
-    assert rows(delivered, "pending", "sequence_number, reason", "gap") == [(3, "waiting_for_predecessor")]
-    assert rows(delivered, "dead_letter", "sequence_number, dead_lettered_at, detail", "c") == [
-        (2, 3, "poison")
-    ]
-    assert rows(delivered, "released", "sequence_number, released_at", "c") == [(1, 1), (2, 2), (3, 3)]
-    assert rows(delivered, "released", "sequence_number, released_at", "d") == [(1, 1), (2, 2)]
-    assert rows(delivered, "delivery", "sequence_number, status", "d") == [(1, "dead_lettered"), (2, "sent")]
-    # Parked: its followers wait behind what was given up.
-    assert rows(delivered, "pending", "sequence_number, reason, blocked_by", "p") == [
-        (2, "parked", 1), (3, "parked", 1),
-    ]  # fmt: skip
-    (request,) = rows(delivered, "resend_requests", "request_id, range_start, status", "gap")
-    assert request[1:] == (2, "requested")
-
-    # It is fixed. Only the failed message is sent again.
-    report(delivered, "actions", "2.json", [
-        {"action_id": "1", "action": "resume", "ruleset": "biztalk", "sequence_id": "a", "by": "ann", "why": "up again", "at": moment(12)},
-        {"action_id": "2", "action": "skip", "ruleset": "parks", "sequence_id": "p", "from_number": 1, "by": "ann", "at": moment(12)},
-        {"action_id": "3", "action": "resend", "ruleset": "bus", "sequence_id": "c", "from_number": 2, "by": "bob", "at": moment(13)},
-        {"action_id": "4", "action": "resume", "ruleset": "biztalk", "sequence_id": "other", "at": moment(13)},
-        {"action_id": "5", "action": "resume", "ruleset": "biztalk", "sequence_id": "nowhere", "at": moment(13)},
-    ])  # fmt: skip
-    report(delivered, "deliveries", "2.json", [
-        outcome("a-1", "delivered", 3), outcome("c-3", "delivered", 15), outcome("nobody", "delivered", 15),
-        outcome("d-2", "delivered", 12), outcome(str(request[0]), "delivered", 16),
-    ])  # fmt: skip
-    delivered.run_again("int_resequencer__resend_requests", as_of=moment(20), **settings)
-    attempts = "sequence_number, attempt, sent_at, outcome, `at`"
-    assert rows(delivered, "delivery_attempts", attempts, "a") == [
-        (1, 1, 2, "delivered", 3), (2, 1, 3, "failed", 5), (2, 2, 12, None, None),
-    ]  # fmt: skip
-    assert rows(delivered, "released", "sequence_number, released_at", "p") == [(1, 1), (2, 12)]
-    assert rows(delivered, "dead_letter", "sequence_number, redriven_at", "c") == [(2, 13)]
-    # The last in sequence: the session is closed, once it is settled.
-    assert rows(delivered, "sequence_closure", "closed_at, closed_by, last_number", "c") == [
-        (15, "completion", 3)
-    ]
-    assert rows(delivered, "session_state", "status, status_reason", "c") == [("closed", "completion")]
-    assert rows(delivered, "session_state", "status", "d") == [("open",)]
-    assert rows(delivered, "resend_requests", "status", "gap") == [("sent",)]
-    applied = delivered.query("select action_id, `by`, why from {s}.resequencer__actions_applied order by 1")
-    assert [tuple(row) for row in applied] == [
-        ("1", "ann", "up again"),
-        ("2", "ann", None),
-        ("3", "bob", None),
-    ]
-    rejected = delivered.query(
-        "select coalesce(action_id, message_id), reason from {s}.resequencer__rejected_inputs order by 1"
-    )
-    # What was reported before (a-1) is not wrong, and counts once.
-    assert [tuple(row) for row in rejected] == [
-        ("4", "not_applicable"), ("5", "unknown_sequence"), ("nobody", "unknown_message"),
-    ]  # fmt: skip
-
-    # Delivered at last: the rest follows, each when the one before has been delivered.
-    report(delivered, "deliveries", "3.json", [
-        outcome("a-2", "delivered", 22), outcome("a-3", "delivered", 23), outcome("a-4", "delivered", 24),
-        outcome("a-5", "delivered", 25),
-    ])  # fmt: skip
-    delivered.run_again(as_of=moment(30), **settings)
-    assert rows(delivered, "released", "sequence_number, released_at", "a") == [
-        (1, 2), (2, 3), (3, 22), (4, 23), (5, 24),
-    ]  # fmt: skip
-    assert rows(delivered, "sequence_closure", "closed_at, last_number", "a") == [(25, 5)]
-    # As of any batch: what was there at the time.
-    assert rows(delivered, "session_history", f"batch_id, {state}", "a") == [
-        (1, "suspended", "failed_delivery", 3, 3, 2), (2, "suspended", "failed_delivery", 3, 3, 2),
-        (3, "closed", "completion", 6, 0, None),
-    ]  # fmt: skip
-    tested = delivered.invoke("test", "--select", "path:models/delivery", **settings)
-    assert tested.success, failure_text(tested)
-
-
 def acted(
     number: int, action: str, sequence_id: str, second: int, *, start: int | None = None
 ) -> dict[str, Any]:
@@ -438,259 +343,9 @@ def acted(
     }  # fmt: skip
 
 
-@pytest.mark.long
-def test_a_sequence_ends_without_its_last_number(delivered: Project) -> None:
-    """Where nothing is reported of deliveries; and a run that nothing has come for notices a silence."""
-    del delivered.variables["deliveries"]
-    delivered.variables["rulesets"] = [{"name": "silent", "expire_after": "30s"}]
-    arrivals = [message(s, n, n) for s in ("ended", "closed", "filled", "silent") for n in (1, 2, 4)]
-    delivered.land("1.json", [*arrivals, message("ended", 3, 12), message("ended", 2, 13)])
-    report(delivered, "actions", "1.json", [
-        acted(1, "terminate", "ended", 10), acted(2, "close", "closed", 10), acted(3, "skip", "filled", 10, start=3),
-        acted(4, "close", "ended", 15), acted(5, "skip", "nowhere", 15, start=3), acted(6, "reset", "closed", 15),
-    ])  # fmt: skip
-    delivered.run(as_of=moment(20))
-    assert rows(delivered, "failure", "sequence_number, reason, failed_at, detail", "ended") == [
-        (4, "expired", 4, "the sequence was terminated at 2026-01-01 00:00:10.000000 UTC")
-    ]
-    assert rows(delivered, "bypass", "sequence_number, reason", "ended") == [
-        (2, "duplicate"),
-        (3, "after_last"),
-    ]
-    assert rows(delivered, "bypass", "sequence_number, reason", "closed") == [(4, "after_last")]
-    assert rows(delivered, "released", "sequence_number, released_at, release_position", "filled") == [
-        (1, 1, 1), (2, 2, 2), (4, 10, 3),
-    ]  # fmt: skip
-    assert rows(delivered, "missing_ranges", "range_start, range_end, status", "filled") == [
-        (3, 3, "skipped")
-    ]
-    rejected = "select action_id, reason from {s}.resequencer__rejected_inputs order by 1"
-    assert [tuple(row) for row in delivered.query(rejected)] == [
-        ("4", "not_applicable"), ("5", "unknown_sequence"), ("6", "missing_field"),
-    ]  # fmt: skip
-
-    delivered.run_again(as_of=moment(40))
-    closure = "closed_at, closed_by, last_number"
-    assert rows(delivered, "sequence_closure", closure, "silent") == [(34, "expiration", None)]
-    # An action breaks a silence as well.
-    assert rows(delivered, "sequence_closure", closure, "filled") == [(40, "expiration", None)]
-    assert rows(delivered, "sequence_closure", closure, "ended") == [(10, "exception", None)]
-    assert rows(delivered, "session_state", "status, status_reason", "silent") == [("closed", "expiration")]
-    assert rows(delivered, "failure", "sequence_number, reason", "silent") == [(4, "expired")]
-    tested = delivered.invoke("test", "--exclude", "test_type:unit")
-    assert tested.success, failure_text(tested)
-
-
-@pytest.mark.long
-def test_a_reset_begins_anew(new_project: Callable[[], Project]) -> None:
-    """However its runs are cut, and where nothing comes after it."""
-    arrivals = [
-        message("a", n, at) for n, at in [(1, 1), (2, 2), (4, 3), (1, 12), (11, 14), (10, 15), (12, 16)]
-    ]
-    arrivals += [message("t", n, at) for n, at in [(1, 1), (2, 2), (4, 3), (3, 12)]] + [message("e", 1, 1)]
-    actions = [
-        acted(0, "reset", "a", 10, start=10), acted(1, "terminate", "t", 10), acted(2, "reset", "t", 20, start=1),
-        acted(3, "reset", "e", 20, start=7), acted(4, "reset", "none", 20, start=7), acted(5, "close", "a", 40),
-        acted(6, "reset", "a", 45, start=5),
-    ]  # fmt: skip
-    told = []
-    for clocks in [(50,), (9, 10, 15, 50)]:
-        project = new_project()
-        folder = project.landing.parent / f"{project.schema}_actions"
-        folder.mkdir()
-        project.variables["actions"] = {"format": "json", "path": str(folder)}
-        project.leaves_out = []
-        before = ""
-        for clock in clocks:
-            project.land(f"{clock}.json", [r for r in arrivals if before < r["arrived_at"] <= moment(clock)])
-            report(
-                project,
-                "actions",
-                f"{clock}.json",
-                [r for r in actions if before < r["at"] <= moment(clock)],
-            )
-            project.run(as_of=moment(clock))
-            before = moment(clock)
-        told.append([
-            [tuple(row) for row in project.query(f"select {columns} from {{s}}.resequencer__{table} order by all")]
-            for table, columns in [
-                ("released", "sequence_id, epoch, sequence_number, released_at, release_position"),
-                ("bypass", "sequence_id, sequence_number, arrived_at, reason"),
-                ("failure", "sequence_id, sequence_number, reason, detail"),
-                ("sequence_closure", "sequence_id, epoch, closed_at, closed_by"),
-                ("session_state", "sequence_id, epoch, status, status_reason, next_expected"),
-                ("missing_ranges", "sequence_id, epoch, range_start, range_end, status"),
-                ("actions_applied", "action_id"),
-            ]
-        ])  # fmt: skip
-    assert told[0] == told[1]
-    released, bypass, *_, applied = told[0]
-    assert [row[1:3] + row[4:] for row in released if row[0] == "a"] == [
-        (1, 1, 1), (1, 2, 2), (2, 10, 3), (2, 11, 4), (2, 12, 5),
-    ]  # fmt: skip
-    assert ("a", 1, "before_start") in [(row[0], row[1], row[3]) for row in bypass]
-    assert applied == [("0",), ("1",), ("2",), ("3",), ("5",), ("6",)]
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("clocks", [(40,), (13, 40)])
-def test_what_has_not_left_as_its_epoch_ends_takes_no_place(
-    delivered: Project, clocks: tuple[int, ...]
-) -> None:
-    """Neither what was ready only after the end, though before the clock, nor what waited for a number."""
-    del delivered.variables["deliveries"]
-    delivered.variables["rulesets"] = [
-        {"name": "bakes", "match": {"properties": [{"rule": "^bakes$"}]}, "start": "auto", "bake_time": "5s"},
-        {"name": "waits"},
-    ]
-    arrivals = [message("bakes", n, at, rule="bakes") for n, at in [(3, 7), (3, 13), (4, 30)]]
-    arrivals += [message("waits", n, at) for n, at in [(1, 1), (3, 7), (2, 13), (3, 30)]]
-    report(delivered, "actions", "1.json", [
-        acted(n, "reset", rule, 10, start=2) | {"ruleset": rule} for n, rule in enumerate(["bakes", "waits"])
-    ])  # fmt: skip
-    before = ""
-    for clock in clocks:
-        delivered.land(f"{clock}.json", [r for r in arrivals if before < r["arrived_at"] <= moment(clock)])
-        delivered.run("--select", "+resequencer__released", as_of=moment(clock))
-        before = moment(clock)
-    places = "epoch, sequence_number, released_at, release_position"
-    assert rows(delivered, "released", places, "bakes") == [(2, 3, 18, 1), (2, 4, 30, 2)]
-    assert rows(delivered, "released", places, "waits") == [(1, 1, 1, 1), (2, 2, 13, 2), (2, 3, 30, 3)]
-
-
-@pytest.mark.long
-def test_a_reset_to_a_number_that_no_sequence_has_ends_nothing(delivered: Project) -> None:
-    """Off the grid of `step`: it is turned away, what is held waits on, and what awaits an outcome still stops the rest."""
-    delivered.variables["rulesets"] = [
-        {"name": name, "match": {"properties": [{"rule": f"^{name}$"}]}, "step": 2, "delivery": delivery}
-        for name, delivery in [("plain", "unacknowledged"), ("asks", "acknowledged")]
-    ]
-    delivered.land("1.json", [
-        message("p", 1, 0, rule="plain"), message("p", 5, 1, rule="plain"),
-        message("q", 1, 0, rule="asks"), message("q", 3, 12, rule="asks"),
-    ])  # fmt: skip
-    report(delivered, "actions", "1.json", [
-        acted(n, "reset", sequence, 10, start=4) | {"ruleset": name}
-        for n, (sequence, name) in enumerate([("p", "plain"), ("q", "asks")], 1)
-    ])  # fmt: skip
-    outlets = ("released", "pending", "rejected_inputs", "sequence_closure")
-    delivered.run("--select", *(f"+resequencer__{outlet}" for outlet in outlets), as_of=moment(20))
-    reasons = delivered.query(
-        "select action_id, reason, detail from {s}.resequencer__rejected_inputs order by 1"
-    )
-    detail = "no sequence of this ruleset begins at such a number"
-    assert [tuple(row) for row in reasons] == [(n, "not_applicable", detail) for n in ("1", "2")]
-    assert rows(delivered, "released", "sequence_number, released_at", "p") == [(1, 0)]
-    assert rows(delivered, "pending", "sequence_number, reason", "p") == [(5, "waiting_for_predecessor")]
-    assert rows(delivered, "released", "sequence_number, released_at", "q") == [(1, 0)]
-    assert rows(delivered, "pending", "sequence_number, reason", "q") == [(3, "awaiting_acknowledgement")]
-    assert not delivered.query("select 1 from {s}.resequencer__sequence_closure")
-
-
-def told_of_actions(
-    delivered: Project,
-    rulesets: dict[str, tuple[dict[str, Any], str | None, str | None]],
-    kinds: dict[str, int],
-    number: int,
-    *outlets: str,
-    **properties: str,
-) -> dict[str, str | None]:
-    """What is said of actions, each with its number, on one message of each ruleset: why it is rejected; null: it is applied."""
-    del delivered.variables["deliveries"]
-    delivered.variables["rulesets"] = [
-        {"name": name, "match": {"properties": [{"rule": f"^{name}$"}]}} | settings
-        for name, (settings, *_) in rulesets.items()
-    ]
-    delivered.land("1.json", [
-        message(f"{name}-{kind}", number, 1, rule=name, **properties) for name in rulesets for kind in kinds
-    ])  # fmt: skip
-    report(delivered, "actions", "1.json", [
-        acted(0, kind, f"{name}-{kind}", 10, start=start) | {"ruleset": name, "action_id": f"{name} {kind}"}
-        for name in rulesets for kind, start in kinds.items()
-    ])  # fmt: skip
-    selected = ("rejected_inputs", "actions_applied", *outlets)
-    delivered.run("--select", *(f"+resequencer__{outlet}" for outlet in selected), as_of=moment(20))
-    rejected = delivered.query("select action_id, detail from {s}.resequencer__rejected_inputs")
-    applied = delivered.query("select action_id from {s}.resequencer__actions_applied")
-    return {row["action_id"]: row["detail"] for row in rejected} | {row["action_id"]: None for row in applied}
-
-
-# By ruleset: its settings, why an action cannot end its sequences, and why none can begin them again; null: it can.
-NO_SEQUENCE = "with session_timeout there is no sequence to act on"
-UNTURNED: dict[str, tuple[dict[str, Any], str | None, str | None]] = {
-    "plain": ({"wrap_at": 100, "wrap_to": 1}, None, None),
-    "pairs": ({"key": ["##sequence_number##", "##sequence_number##"], "wrap_at": 100, "start": 0}, None, None),
-    "newest": ({"wrap_at": 100, "duplicates": "replace"}, None, "duplicates: replace"),
-    "partly": (
-        {"wrap_at": 100, "start": 1, "hold": "whole_sequence", "partial_after": "60s"}, None, "partial_after",
-    ),
-    "begins": ({"wrap_at": 100, "start": "auto", "start_after": "2s"}, None, "start_after"),
-    "covers": ({"wrap_at": 100, "span_to": "##sequence_number##"}, "span_to", "span_to"),
-    "before": ({"previous": "##earlier##"}, "previous", "previous"),
-    "timed": ({"session_timeout": "60s"}, NO_SEQUENCE, NO_SEQUENCE),
-}  # fmt: skip
-
-
-@pytest.mark.long
-def test_an_action_that_cannot_begin_or_end_a_sequence_is_told_why(delivered: Project) -> None:
-    """Not that the sequence has ended, nor that the number was wrong."""
-    kinds = dict.fromkeys(("close", "reset", "terminate"), 5)
-    found = told_of_actions(delivered, UNTURNED, kinds, 1, "sequence_closure")
-    wanted = {}
-    for name, (settings, end, beginning) in UNTURNED.items():
-        for kind in kinds:
-            why = beginning if kind == "reset" else end
-            if kind == "reset" and why is not None and "wrap_at" in settings and end is None:
-                why = f"with wrap_at and {why} no sequence begins by an action"
-            elif why in ("span_to", "previous"):
-                why = f"with {why} no sequence ends or begins by an action"
-            wanted[f"{name} {kind}"] = why
-    assert found == wanted
-    assert sorted(
-        row["sequence_id"].replace("-", " ")
-        for row in delivered.query("select * from {s}.resequencer__sequence_closure")
-    ) == sorted(action for action, why in wanted.items() if why is None)
-
-
-# By ruleset: its settings, why it gives up no missing numbers, and why it drops nothing; null: it does.
-UNFILLED: dict[str, tuple[dict[str, Any], str | None, str | None]] = {
-    "plain": ({}, None, None),
-    "covers": (
-        {"span_to": "##sequence_number##"},
-        "with span_to no action gives up numbers that have not come",
-        "with span_to no action drops what waits",
-    ),
-    "before": (
-        {"previous": "##earlier##"},
-        "with previous no action gives up numbers that have not come",
-        "with previous no action drops what waits",
-    ),
-    "near": ({"max_gap": 50}, None, None),
-    "stands": (
-        {"max_gap": 50, "on_gap": "stand_in", "bake_time": "10m"},
-        None,
-        "with max_gap and on_gap: stand_in no action drops what waits",
-    ),
-    "again": ({"restart": {"backward": 9}}, None, None),
-    "timed": ({"session_timeout": "60s"}, NO_SEQUENCE, NO_SEQUENCE),
-}  # fmt: skip
-
-
-@pytest.mark.long
-def test_an_action_on_what_has_not_left_is_told_why_it_has_no_effect(delivered: Project) -> None:
-    """Not that there was nothing to skip or to drop."""
-    kinds = {"skip": 1, "gap_fill": 1, "drop": 3}
-    assert told_of_actions(delivered, UNFILLED, kinds, 3, earlier="2") == {
-        f"{name} {kind}": drops if kind == "drop" else fills
-        for name, (_, fills, drops) in UNFILLED.items()
-        for kind in kinds
-    }
-
-
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_rows_of_a_table_that_are_alike_are_one_message(delivered: Project) -> None:
     """Its cursor says in which load a row came, and not which one it is; what is remembered of the line is so once."""
-    assert delivered.invoke("run-operation", "validate_settings").success  # Spark stands
     delivered.query("create schema if not exists {s}")
     row = "(1, '{}', 's', {}, timestamp'2026-01-01 00:00:0{}Z', map('a', 'b'))"
     loaded = ", ".join(
@@ -706,7 +361,7 @@ def test_rows_of_a_table_that_are_alike_are_one_message(delivered: Project) -> N
         "arrivals_cursor": "load_number",
     }
     rulesets = [{"name": "biztalk", "delivery": "acknowledged"}]
-    report(delivered, "deliveries", "1.json", [outcome("m-1", "delivered", 5)])
+    delivered.report("deliveries", "1.json", [outcome("m-1", "delivered", 5)])
     delivered.run(rulesets=rulesets, as_of=moment(9))
     assert delivered.verdict_counts() == {"released": 2, "bypass/duplicate": 2}
     attempts = "sequence_number, attempt, sent_at, outcome"
@@ -715,116 +370,33 @@ def test_rows_of_a_table_that_are_alike_are_one_message(delivered: Project) -> N
     assert tested.success, failure_text(tested)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_a_failure_may_stop_the_run(delivered: Project) -> None:
-    settings: dict[str, Any] = {"delivery": "acknowledged"}
-    delivered.variables["rulesets"] = [{"name": "strict", "on_failure": "fail", **settings}]
-    delivered.land("1.json", [message("a", 1, 1), message("a", 2, 1), message("b", 1, 1)])
+    """The lake has one ruleset, so an action need not name it. A consumer also reports a request for a missing message."""
+    ruleset = {"name": "strict", "delivery": "acknowledged"}
+    delivered.variables |= {"rulesets": [ruleset | {"on_failure": "fail"}], "resend": {"wait": "1h"}}
+    delivered.land(
+        "1.json",
+        [message(name, n, 1) for name, n in [("a", 1), ("a", 2), ("b", 1), ("gap", 2), ("skipped", 2)]],
+    )
     delivered.run(as_of=moment(5))
-    report(delivered, "deliveries", "1.json", [outcome("a-1", "failed", 6, "no route")])
+    ((request, *asked),) = rows(delivered, "resend_requests", "request_id, range_start, status", "gap")
+    assert asked == [1, "requested"]
+    delivered.report(
+        "deliveries", "1.json", [outcome("a-1", "failed", 6, "no route"), outcome(request, "delivered", 6)]
+    )
+    delivered.report("actions", "1.json", [acted(1, "skip", "skipped", 7, start=1)])
     delivered.land("2.json", [message("b", 2, 6)])
     for _ in range(2):
-        failed = delivered.invoke("run", as_of=moment(10))
-        assert not failed.success
-        told = failure_text(failed)
+        told = delivered.refusal("--select", "+resequencer__ledger", as_of=moment(10))
         assert "The delivery of message a-1 of ruleset strict has failed: no route" in told
         assert "suspend, dead_letter, park or terminate" in told
         assert rows(delivered, "released", "sequence_number", "b") == [(1,)]
-    # Nothing is lost meanwhile: what stopped the run is decided otherwise.
-    delivered.run(rulesets=[{"name": "strict", "on_failure": "dead_letter", **settings}], as_of=moment(10))
+    # Nothing is lost meanwhile. Another policy decides the failure.
+    delivered.run(rulesets=[ruleset | {"on_failure": "dead_letter"}], as_of=moment(10))
     assert rows(delivered, "dead_letter", "sequence_number, detail", "a") == [(1, "no route")]
     assert rows(delivered, "released", "sequence_number, released_at", "a") == [(1, 1), (2, 6)]
     assert rows(delivered, "released", "sequence_number", "b") == [(1,)]
-
-
-def sent(sequence_id: str, *arrived: tuple[int, int] | tuple[int, int, bool]) -> list[dict[str, Any]]:
-    """Messages by number and second of arrival; the third says whether it is the last. Ids count from 1."""
-    return [
-        {
-            "message_id": f"{sequence_id}-{n}", "sequence_id": sequence_id, "sequence_number": number, "arrived_at": moment(second),
-            "is_last": bool(is_last) or None, "properties": {"rule": sequence_id},
-        }
-        for n, (number, second, *is_last) in enumerate(arrived, 1)
-    ]  # fmt: skip
-
-
-# By ruleset: its settings, what arrives, what is reported and asked, and which of it leaves, when and in which place.
-BEYOND_THE_ORACLE: dict[str, tuple[dict[str, Any], list[Any], list[Any], list[Any], list[Any]]] = {
-    "late": (
-        {"bake_time": "10s", "delivery": "acknowledged"},
-        sent("late", (1, 0), (3, 1), (2, 50)),
-        [outcome("late-1", "delivered", 100)],
-        [],
-        [(1, 0, 1), (3, 100, 2)],
-    ),
-    "silent": (
-        {"reopen": True, "delivery": "acknowledged", "expire_after": "15s"},
-        sent("silent", (1, 0), (1, 20)),
-        [],
-        [],
-        [(1, 0, 1), (1, 20, 2)],
-    ),
-    "places": (
-        {"delivery": "acknowledged"},
-        sent("places", (1, 1), (2, 2), (10, 6), (11, 14)),
-        [outcome("places-3", "delivered", 30)],
-        [acted(1, "reset", "places", 5, start=10)],
-        [(1, 1, 1), (10, 6, 2), (11, 30, 3)],
-    ),
-    "again": (
-        {"reopen": True, "delivery": "acknowledged"},
-        sent("again", (1, 0, True), (1, 5, True), (1, 15, True)),
-        [outcome(f"again-{n}", "delivered", 100 + n) for n in (1, 2, 3)],
-        [],
-        [(1, 0, 1), (1, 101, 2), (1, 102, 3)],
-    ),
-    "lowest": (
-        {"bake_time": "10s", "start": "auto"},
-        sent("lowest", (-(2**63), 0), (5, 20), (7, 70), (6, 75)),
-        [],
-        [],
-        [(-(2**63), 10, 1), (5, 30, 2), (6, 75, 3), (7, 75, 4)],
-    ),
-}
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("clocks", [(17, 200), (0, 12, 17, 72, 200)])
-def test_what_the_oracle_does_not_know_is_the_same_however_it_is_cut(
-    delivered: Project, clocks: tuple[int, ...]
-) -> None:
-    """Deliveries with bake times, and in sequences that begin again: in runs of their own, and rebuilt in one."""
-    names = list(BEYOND_THE_ORACLE)
-    delivered.variables["rulesets"] = [
-        {"name": name, "match": {"properties": [{"rule": f"^{name}$"}]}, **BEYOND_THE_ORACLE[name][0]}
-        for name in names
-    ]
-    landings: list[list[Any]] = [
-        list(chain(*(BEYOND_THE_ORACLE[name][part] for name in names))) for part in (1, 2, 3)
-    ]
-    for run, (before, clock) in enumerate(zip((-1, *clocks), clocks, strict=False)):
-        messages, deliveries, actions = (
-            [row for row in landed if moment(before) < (row.get("at") or row["arrived_at"]) <= moment(clock)]
-            for landed in landings
-        )
-        delivered.land(f"{run}.jsonl", messages)
-        report(delivered, "deliveries", f"{run}.jsonl", deliveries)
-        report(
-            delivered, "actions", f"{run}.jsonl", [row | {"ruleset": row["sequence_id"]} for row in actions]
-        )
-        (delivered.run if run == 0 else delivered.run_again)(as_of=moment(clock))
-    for way in ("in runs", "rebuilt"):
-        if way == "rebuilt":
-            delivered.run_again("--full-refresh", as_of=moment(clocks[-1]))
-        released = "sequence_number, released_at, release_position"
-        for name in names:
-            expected = BEYOND_THE_ORACLE[name][4]
-            got = rows(delivered, "released", released, name)
-            assert got == sorted(expected), (way, name)
-        assert rows(delivered, "bypass", "sequence_number, reason, late_by_ms", "late") == [
-            (2, "late", 39_000)
-        ]
-        assert rows(delivered, "bypass", "sequence_number, reason", "places") == [(2, "after_last")]
-        assert rows(delivered, "sequence_closure", "epoch, closed_at, closed_by", "silent") == [
-            (1, 15, "expiration"), (2, 35, "expiration"),
-        ]  # fmt: skip
+    assert rows(delivered, "released", "sequence_number, released_at", "skipped") == [(2, 7)]
+    assert rows(delivered, "resend_requests", "status", "gap") == [("sent",)]
+    assert delivered.query("select * from {s}.resequencer__rejected_inputs") == []

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
 from dbt.contracts.graph.manifest import Manifest
 from pyspark.sql import SparkSession
 from tests.scenarios.project import Project
@@ -35,9 +34,8 @@ def settings_of_every_model(project: Project) -> dict[str, Any]:
     return {name: value for name, value in settings.items() if value is not None}
 
 
-@pytest.mark.long
 def test_every_column_of_every_table_and_view_is_described(project: Project) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     settings = settings_of_every_model(project)
     project.leaves_out = []
     project.land("a.json", [{"sequence_id": "s", "sequence_number": 1, "arrived_at": "2026-05-01T00:00:00Z"}])

@@ -17,7 +17,7 @@ from pathlib import Path
 import pytest
 from pyspark.sql import SparkSession
 from tests.scenarios.project import Project
-from tests.scenarios.test_deliveries import message, report
+from tests.scenarios.test_deliveries import message
 from tests.scenarios.test_handing_on import HOUR
 
 from resequencer.deliveries import Folder
@@ -70,9 +70,9 @@ class Crew:
             lost = [one for one in told if one["outcome"] == "delivered" and chance.random() < 0.01]
             self.lost |= {one["message_id"] for one in lost}
             kept = [one for one in told if one not in lost]
-            report(self.project, "deliveries", path.name, kept)
-            report(
-                self.project, "deliveries", f"again-{name}-{path.name}", chance.sample(kept, len(kept) // 10)
+            self.project.report("deliveries", path.name, kept)
+            self.project.report(
+                "deliveries", f"again-{name}-{path.name}", chance.sample(kept, len(kept) // 10)
             )
             self.read.add(path)
 
@@ -81,7 +81,7 @@ class Crew:
         self.project.run_again()
 
 
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 def test_whoever_dies(project: Project, tmp_path: Path) -> None:
     chance = random.Random(28)
     (tmp_path / "deliveries").mkdir()

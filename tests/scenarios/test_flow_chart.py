@@ -1,35 +1,27 @@
 """The subscriber's flow chart (spec 002, Service Bus), an arrow a test; and what else is decided between two runs.
 
 Each case is a sequence of its own: what had come by a first run at second 5, what comes by a second at second 20, and
-what the tables then say. All of them are in one lake.
+what the tables then say.
 """
 
 from __future__ import annotations
 
-import os
-from collections import defaultdict
 from dataclasses import dataclass, field
-from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.scenarios.project import Project
-from tests.scenarios.test_deliveries import acted, message, moment, outcome, report, rows
+from tests.scenarios.scenario import SECOND, Scenario, action, message, moment, outcome
 
-RUNS = (5, 20)
-RULESETS = [
-    {"name": name, "match": {"properties": [{"rule": f"^{name}$"}]}, **fields}
-    for name, fields in {
-        "chart": {"delivery": "acknowledged", "on_failure": "dead_letter"},
-        "stops": {"delivery": "acknowledged"},
-        "at_once": {"on_failure": "suspend"},
-        "parks": {"delivery": "acknowledged", "on_failure": "park"},
-        # The first example of docs/deliveries.md.
-        "expires": {"delivery": "acknowledged", "on_failure": "suspend", "expire_after": "5s"},
-        "beats": {"heartbeat": "10s"},
-        "named": {"delivery": "acknowledged", "key_type": "string", "key": "##sequence_number##", "bake_time": "1s"},
-    }.items()
-]  # fmt: skip
+RULESETS = {
+    "chart": {"delivery": "acknowledged", "on_failure": "dead_letter"},
+    "stops": {"delivery": "acknowledged"},
+    "at_once": {"on_failure": "suspend"},
+    "parks": {"delivery": "acknowledged", "on_failure": "park"},
+    # The first example of docs/deliveries.md.
+    "expires": {"delivery": "acknowledged", "on_failure": "suspend", "expire_after": "5s"},
+    "beats": {"heartbeat": "10s"},
+    "named": {"delivery": "acknowledged", "key_type": "string", "key": "##sequence_number##", "bake_time": "1s"},
+}  # fmt: skip
 
 # What a case expects: a table, its columns, its rows.
 Expected = dict[str, tuple[str, list[tuple[Any, ...]]]]
@@ -169,7 +161,7 @@ OTHERS = {
         outcomes=[(1, "failed", 9, {"attempt": 1}), (1, "delivered", 10, {"attempt": 2})],
         expected={
             "delivery_attempts": (
-                "sequence_number, attempt, sent_at, outcome, `at`",
+                "sequence_number, attempt, sent_at, outcome, at",
                 [(1, 1, 1, None, None), (1, 2, 7, "failed", 9), (1, 3, 10, "delivered", 10), (2, 1, 10, None, None)],
             ),
             "released": ("sequence_number, released_at", [(1, 1), (2, 10)]),
@@ -315,8 +307,7 @@ OTHERS = {
         expected={"released": ("sequence_number, released_at", [(1, 12)])},
     ),
 }  # fmt: skip
-MEASURED = "who delivered it and since when is told"
-OTHERS[MEASURED] = Case(
+OTHERS["who delivered it and since when is told"] = Case(
     ruleset="at_once",
     messages=[(number, 1) for number in (1, 2, 3, 4)],
     outcomes=[
@@ -325,7 +316,7 @@ OTHERS[MEASURED] = Case(
     ],
     expected={
         "delivery_attempts": (
-            "sequence_number, consumer, begun_at, `at`",
+            "sequence_number, consumer, begun_at, at",
             [(1, "c-1", 6, 8), (2, "c-1", 9, 10), (3, "c-1", 11, 13), (4, "c-1", 14, 15)],
         ),
     },
@@ -337,101 +328,31 @@ def sequence(name: str) -> str:
     return f"s{list(CASES).index(name)}"
 
 
-@pytest.fixture(scope="module")
-def chart(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
-    """The lake with all cases, after both runs."""
-    folder = tmp_path_factory.mktemp("chart")
-    project = Project(f"chart_{os.getpid()}", folder / "landing", leaves_out=[])
-    for name in ("landing", "deliveries", "actions"):
-        (folder / name).mkdir()
-    for name in ("deliveries", "actions"):
-        project.variables[name] = {"format": "json", "path": str(folder / name)}
-    since = 0
-    for run, clock in enumerate(RUNS):
-        comes: dict[str, list[dict[str, Any]]] = defaultdict(list)
-        for name, case in CASES.items():
-            own = sequence(name)
-            for number, second, *fields in case.messages:
-                if since <= second < clock:
-                    comes["messages"].append(
-                        message(own, number, second, rule=case.ruleset, **(fields[0] if fields else {}))
-                    )
-            for number, what, second, *fields in case.outcomes:
-                if since <= second < clock:
-                    told = outcome(f"{own}-{number}", what, second) | (fields[0] if fields else {})
-                    comes["deliveries"].append({k: own if v == "its own" else v for k, v in told.items()})
-            for n, (action, second, start, *end) in enumerate(case.actions):
-                if since <= second < clock:
-                    asked = acted(0, action, own, second, start=start)
-                    comes["actions"].append(
-                        asked
-                        | {
-                            "action_id": f"{own}-{n}",
-                            "ruleset": case.ruleset,
-                            "to_number": end[0] if end else None,
-                        }
-                    )
-        project.land(f"{run}.json", comes["messages"])
-        for name in ("deliveries", "actions"):
-            report(project, name, f"{run}.json", comes[name])
-        # A heartbeat at the clock itself is one of its time.
-        (project.run_again if run else project.run)(rulesets=RULESETS, as_of=moment(clock))
-        since = clock
-    return project  # fmt: skip
-
-
-@pytest.mark.parametrize("name", CASES)
-def test_what_the_tables_say(chart: Project, name: str) -> None:
-    for table, (columns, expected) in CASES[name].expected.items():
-        assert rows(chart, table, columns, sequence(name)) == expected, table
-
-
-def test_throughput_is_measured_by_what_is_reported(chart: Project) -> None:
-    models = [
-        "int_resequencer__begun_attempts",
-        "int_resequencer__throughput_settings",
-        "py_resequencer__throughput_baseline",
-        "resequencer__throughput_baseline",
-    ]
-    settings = {
-        "rulesets": RULESETS,
-        "advice": True,
-        "throughput": {"every": "1s", "pressure_levels": [0.25, 0.5, 1, 2]},
-    }
-    chart.run("--select", *models, as_of=moment(RUNS[-1]), **settings)
-    grid = chart.query("select * from {s}.resequencer__throughput_baseline where basis = 'measured'")
-    assert {row["consumer_replicas"] for row in grid} == {1}
-    # 2 + 1 + 2 + 1 s for four: of what is whole, one message in 1.5 s at most.
-    assert 0.5 <= grid[0]["processing_rate"] <= 1
-    assert grid[0]["exception_rate"] == 0
-
-
-def test_throughput_is_measured_by_outcomes_alone(project: Project, tmp_path: Path) -> None:
-    """Outcomes that say nothing but of which message, which and when: two seconds each, 3 of 10 fail."""
-    landing = tmp_path / "deliveries"
-    landing.mkdir()
-    project.variables["deliveries"] = {"format": "json", "path": str(landing)}
-    numbers = range(1, 201)
-    project.land("messages.json", [message("s", number, 6 * number) for number in numbers])
+def records(name: str, case: Case) -> tuple[list[Any], list[Any], list[Any]]:
+    """The case's messages, outcomes and actions."""
+    own = sequence(name)
     outcomes = [
-        outcome(f"s-{number}", "failed" if number % 10 < 3 else "delivered", 6 * number + 2)
-        for number in numbers
+        outcome(f"{own}-{number}", what, second) | dict(*fields)
+        for number, what, second, *fields in case.outcomes
     ]
-    report(project, "deliveries", "outcomes.json", outcomes)
-    settings: dict[str, Any] = {
-        "rulesets": [{"name": "orders", "on_failure": "dead_letter"}],
-        "advice": True,
-    }
-    models = "+resequencer__throughput_baseline"
-    project.run("--select", models, as_of=moment(6 * 200 + 6), **settings)
-    grid = project.query("select * from {s}.resequencer__throughput_baseline order by 1, 2")
-    measured = [row for row in grid if row["basis"] == "measured"]
-    # Stretches of a minute, as there are twenty of them: ten messages each, three of which are given up.
-    assert [(row["consumer_replicas"], row["pressure_level"]) for row in measured] == [(1, 1.0)]
-    assert measured[0]["arrival_rate"] == pytest.approx(1 / 6)
-    assert measured[0]["processing_rate"] == pytest.approx(0.7 / 6)
-    assert measured[0]["exception_rate"] == pytest.approx(0.3)
-    assert measured[0]["utilisation"] == pytest.approx(2 / 6)
-    # What is simulated goes by what was measured.
-    simulated = next(row for row in grid if row["consumer_replicas"] == 2 and row["pressure_level"] == 1.0)
-    assert simulated["exception_rate"] == pytest.approx(0.3, abs=0.1)
+    return (
+        [message(number, second, own, ruleset=case.ruleset) | dict(*fields) for number, second, *fields in case.messages],
+        [{key: own if value == "its own" else value for key, value in told.items()} for told in outcomes],
+        [
+            action(what, second, own, ruleset=case.ruleset, **dict(zip(("from_number", "to_number"), numbers, strict=False)))
+            for what, second, *numbers in case.actions
+        ],
+    )  # fmt: skip
+
+
+CHART = Scenario(
+    RULESETS,
+    *([one for name, case in CASES.items() for one in records(name, case)[kind]] for kind in range(3)),
+)
+
+
+@CHART
+@pytest.mark.parametrize("name", CASES)
+def test_what_the_tables_say(seen, name):
+    for table, (columns, expected) in CASES[name].expected.items():
+        assert seen.after(SECOND).rows(table, columns, sequence(name)) == expected, table

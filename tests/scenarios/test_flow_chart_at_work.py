@@ -18,7 +18,7 @@ from typing import Any
 import pytest
 from pyspark.sql import Row, SparkSession
 from tests.scenarios.project import Project
-from tests.scenarios.test_deliveries import acted, message, report
+from tests.scenarios.test_deliveries import acted, message
 from tests.scenarios.test_handing_on import HOUR
 
 from resequencer.deliveries import Folder
@@ -144,7 +144,7 @@ def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Worked:
     handed = [work(Processor(spark, deliveries, schema=project.schema), f"{SESSIONS[OVERTAKEN]}-2")]
 
     land(project, 1)
-    report(project, "actions", "1.json", [
+    project.report("actions", "1.json", [
         acted(place, "", session, 30) | {"ruleset": arrow.ruleset, "at": datetime.now(UTC).isoformat()} | arrow.action
         for place, (session, arrow) in enumerate(BY_SESSION.items()) if arrow.action
     ])  # fmt: skip

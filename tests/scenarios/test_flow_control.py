@@ -7,11 +7,21 @@ from typing import Any
 
 import pytest
 from tests.scenarios.project import Project, failure_text
-from tests.scenarios.test_modes import at, message
 from tests.unit.flow_simulation import Channel, Producer, Resequencer, Window
 
 STORED = ("--select", "resequencer__arrivals", "resequencer__ledger", "int_resequencer__resend_requests")
 INTERVAL, SESSION_SIZE = 5, 12
+
+
+def at(second: int) -> str:
+    return f"2026-03-01T12:{second // 60:02d}:{second % 60:02d}Z"
+
+
+def message(sequence: str, number: int, second: int, **fields: Any) -> dict[str, Any]:
+    return {
+        "message_id": f"{sequence}{number}@{second}", "sequence_id": sequence, "sequence_number": number, "arrived_at": at(second),
+        **fields,
+    }  # fmt: skip
 
 
 def window(project: Project) -> Window:
@@ -34,9 +44,9 @@ def numbers(ranges: list[tuple[int, int]]) -> set[int]:
     return {number for start, end in ranges for number in range(start, end + 1)}
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("runs", [2, 5])
-def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Project, runs: int) -> None:
+@pytest.mark.long(part="histories")
+def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Project) -> None:
+    runs = 5
     project.leaves_out = []
     project.variables = {
         # A buffer that overruns stops the run.
@@ -93,8 +103,6 @@ def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Proj
     # Unit tests of a model that is enabled here only.
     tested = project.invoke("test", "--select", "int_resequencer__resend_requests,test_type:unit")
     assert tested.success, failure_text(tested)
-    if runs == 2:
-        return
     assert throttled
     # The ledger is rebuilt; what was asked for stands.
     clock = at(runs * INTERVAL)
@@ -105,7 +113,7 @@ def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Proj
     assert window(project) == told
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_settled_requests_are_merged_and_forgotten(project: Project) -> None:
     project.leaves_out = []
     project.variables = {

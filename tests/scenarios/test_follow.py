@@ -54,7 +54,10 @@ def following(project: ProcessProject, *arguments: str, **settings: Any) -> Iter
     [
         ("resequencer__arrivals", "resequencer__arrivals", "kind = 'record'"),
         pytest.param(
-            "+resequencer__ledger", "resequencer__ledger", "disposition = 'released'", marks=pytest.mark.long
+            "+resequencer__ledger",
+            "resequencer__ledger",
+            "disposition = 'released'",
+            marks=pytest.mark.long(part="kills"),
         ),
     ],
 )
@@ -94,12 +97,12 @@ def test_it_runs_when_something_is_new_and_goes_on_after_errors_and_kills(
         assert "ended" in said
         assert "Traceback" not in said
         assert process.returncode == 0
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     stored = SparkSession.active().sql(f"select 1 from delta.`{lake.warehouse()}/{table}` where {rows}")
     assert stored.count() == 2
 
 
-@pytest.mark.long
+@pytest.mark.long(part="kills")
 def test_it_gives_the_tables_of_dbt_run_whatever_ends_it(project: Project, tmp_path: Path) -> None:
     lake = ProcessProject.in_lake(tmp_path / "home", project.landing)
     settings: dict[str, Any] = {"rulesets": [{"name": "all", "bake_time": "30s"}]}
@@ -146,7 +149,7 @@ def looked(project: Project, **settings: Any) -> News:
 
 def test_each_kind_of_input_is_looked_at(project: Project) -> None:
     spark = project.query
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     spark("create database if not exists {s}")
     spark(
         "create table {s}.acts (action_id string, action string, ruleset string, sequence_id string, at string) using delta"

@@ -25,7 +25,8 @@ VERDICTS = (
 
 
 @pytest.mark.parametrize(
-    ("files", "properties"), [(100, 100_000), pytest.param(1000, 1_000_000, marks=pytest.mark.long)]
+    ("files", "properties"),
+    [(100, 100_000), pytest.param(1000, 1_000_000, marks=pytest.mark.long(part="inputs"))],
 )
 def test_whatever_lands(project: Project, files: int, properties: int) -> None:
     # A field that Spark has to infer: inference must get through all of it, too.

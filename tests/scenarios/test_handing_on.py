@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from functools import cached_property
 from itertools import pairwise
 from pathlib import Path
@@ -13,7 +14,7 @@ from typing import Any
 import pytest
 from pyspark.sql import Row, SparkSession
 from tests.scenarios.project import Project
-from tests.scenarios.test_deliveries import message, report
+from tests.scenarios.test_deliveries import message
 
 from resequencer.deliveries import Folder
 from resequencer.handover import NEXT
@@ -122,7 +123,7 @@ def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Lake:
         told = [json.loads(line) for line in path.read_text().splitlines()]
         kept = [one for one in told if one["message_id"] != "lost-1"]
         path.unlink()
-        report(project, "deliveries", path.name, kept)
+        project.report("deliveries", path.name, kept)
     project.run_again(rulesets=RULESETS)
     return found
 
@@ -248,6 +249,10 @@ def test_stand_ins_are_handed_on_as_messages_are(project: Project, tmp_path: Pat
             if one.ruleset == name
         ]
         assert handed == [(1, 1, "1"), (2, 2, "lost: 2"), (3, 3, "lost: 3"), (4, 4, "4"), (5, 5, "5")]
+    # One outcome is of a settled message, and one is of an unknown message.
+    project.report("deliveries", "more.json", [
+        {"message_id": f"stand-in {n} of waits/waits", "outcome": "delivered", "at": datetime.now(UTC).isoformat()} for n in (2, 9)
+    ])  # fmt: skip
     project.run_again()
     for arguments in ((), ("--full-refresh",)):
         if arguments:
@@ -270,14 +275,7 @@ def test_stand_ins_are_handed_on_as_messages_are(project: Project, tmp_path: Pat
         assert sorted(map(tuple, statuses)) == [
             (f"stand-in 3 of {name}/{name}", "failed") for name in sorted(names)
         ]
-        assert project.query("select * from {s}.resequencer__rejected_inputs") == []
+        assert project.query("select message_id, reason from {s}.resequencer__rejected_inputs order by 1") == [
+            ("stand-in 2 of waits/waits", "no_attempt"), ("stand-in 9 of waits/waits", "unknown_message"),
+        ]  # fmt: skip
         assert worked.next() == []
-    # One more outcome of what is settled is of no attempt; what nobody has heard of is unknown.
-    report(project, "deliveries", "more.json", [
-        {"message_id": f"stand-in {n} of waits/waits", "outcome": "delivered", "at": "2026-01-01T00:02:30Z"} for n in (2, 9)
-    ])  # fmt: skip
-    project.run_again()
-    wrong = project.query("select message_id, reason from {s}.resequencer__rejected_inputs order by 1")
-    assert [tuple(row) for row in wrong] == [
-        ("stand-in 2 of waits/waits", "no_attempt"), ("stand-in 9 of waits/waits", "unknown_message"),
-    ]  # fmt: skip

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import random
 from datetime import datetime
 from decimal import Decimal
 from typing import Any
@@ -11,6 +12,7 @@ from typing import Any
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
+from tests.oracle.examples import TIMES
 from tests.scenarios import one_value
 from tests.scenarios.hostile import COLUMNS, FIELDS, TEN_MEGABYTES, VALUES, landing, with_value
 from tests.scenarios.one_value import ALL, DEEP, KINDS, PLACES, TWINS, Place, decode, differing, good, spoilt
@@ -69,7 +71,7 @@ def test_one_hostile_value_touches_no_other_record(project: Project) -> None:
     assert project.query("select * from {s}.resequencer__format_errors") == []
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 @pytest.mark.usefixtures("verdicts_only")
 def test_sparks_message_is_that_of_the_record_itself(project: Project) -> None:
     """Also where the expression speaks of no field, but of the record's text."""
@@ -87,7 +89,7 @@ def test_sparks_message_is_that_of_the_record_itself(project: Project) -> None:
     assert all(f"cannot be decoded: {raw_record}." in detail for raw_record, detail in failures), failures
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_ten_megabytes_in_any_field_touch_no_other_record(project: Project) -> None:
     project.variables |= SETTINGS
     landed, good = 0, set[str]()
@@ -155,7 +157,7 @@ def test_a_hostile_key_touches_no_other_record(project: Project) -> None:
     assert sorted(project.query(VERDICTS)) == found
 
 
-@pytest.mark.parametrize("goes_on", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.parametrize("goes_on", [False, pytest.param(True, marks=pytest.mark.long(part="inputs"))])
 @pytest.mark.usefixtures("verdicts_only")
 def test_an_expression_that_fits_no_record_ends_the_run_once(project: Project, goes_on: bool) -> None:
     project.variables |= {
@@ -249,7 +251,7 @@ def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
     assert project.query("show tables in {s} like 'resequencer__landing_*'") == []
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_times_out_of_range_within_other_values(project: Project) -> None:
     project.format = "parquet"
     project.variables = {"columns": {"arrived_at": "meta.at", "body": "_raw"}}
@@ -494,7 +496,8 @@ GOOD = {
 IN_CI: list[tuple[Place, str | None]] = [
     (("unmapped",), DEEP[0]), (("meta",), DEEP[1]), (("meta",), TWINS), (("items", 0), TWINS), (("meta",), '"n/a"'), (("items", 0, "t"), '"n/a"'),
 ]  # fmt: skip
-ONE_VALUE = IN_CI + [(place, value) for place in PLACES for value in KINDS if (place, value) not in IN_CI]
+OTHERS = [(place, value) for place in PLACES for value in KINDS if (place, value) not in IN_CI]
+ONE_VALUE = IN_CI + random.Random(1).sample(OTHERS, min(20 * TIMES, len(OTHERS)))
 
 
 @pytest.mark.parametrize(
@@ -503,7 +506,7 @@ ONE_VALUE = IN_CI + [(place, value) for place in PLACES for value in KINDS if (p
         pytest.param(
             *one,
             id=f"{'.'.join(map(str, one[0]))}-{(one[1] or 'left out')[:20]}-{len(one[1] or '')}",
-            marks=() if one in IN_CI else pytest.mark.long,
+            marks=() if one in IN_CI else pytest.mark.long(part="inputs"),
         )
         for one in ONE_VALUE
     ],

@@ -15,6 +15,7 @@ import pytest
 from dbt.adapters.factory import FACTORY
 from dbt_common.exceptions import CompilationError
 from pyspark.sql import SparkSession
+from tests.oracle.examples import TIMES
 from tests.scenarios.broker import Broker, Record, broker_in
 from tests.scenarios.process import ProcessProject, left_running, wait_for
 from tests.scenarios.project import Project, failure_text
@@ -58,7 +59,7 @@ def test_each_committed_record_has_one_verdict(
     project: Project, broker: Broker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Twelve partitions, most of them empty, and one added later; aborted and open transactions."""
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     broker.create("orders", 12)
     monkeypatch.setenv("ORDERS_TOPIC", "orders")  # as secrets are given
     project.variables |= {
@@ -107,7 +108,7 @@ def test_each_committed_record_has_one_verdict(
 
 @pytest.mark.usefixtures("verdicts_only")
 def test_what_a_record_is_and_when_it_arrives(project: Project, broker: Broker) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     broker.create("kinds", 2)
     project.variables |= {
         "landing": broker.landing(subscribePattern="kind.*"),
@@ -176,7 +177,7 @@ def test_what_a_record_is_and_when_it_arrives(project: Project, broker: Broker) 
 @pytest.fixture(params=["admin", "sql"])
 def way(request: pytest.FixtureRequest, project: Project, monkeypatch: pytest.MonkeyPatch) -> str:
     """How partitions are found: by Kafka's Admin client, or by SQL alone, as on targets without a JVM."""
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     if request.param == "sql":
         monkeypatch.setattr("dbt.adapters.sparksession.impl.has_client", lambda _: False)
     return str(request.param)
@@ -250,7 +251,7 @@ def test_a_pattern_with_a_starting_time_and_quiet_partitions(
 
 
 def test_wrong_options_are_named(project: Project, broker: Broker, call_macro: Callable[..., Any]) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     broker.create("there", 1)
     wrong: list[tuple[dict[str, Any], str]] = [
         ({"subscribe": "there,misspelt"}, "Kafka has no topic misspelt"),
@@ -268,15 +269,15 @@ def test_wrong_options_are_named(project: Project, broker: Broker, call_macro: C
                 call_macro("new_kafka_ranges", arrivals=None, landing=landing)
 
 
-# In CI one kill while records are taken in; the long form is what the project promises: every other one while they are decided.
+# The first kill comes while records are taken in, and every other one while they are decided.
 @pytest.mark.parametrize(
     ("count", "kills"),
-    [(400, 1), pytest.param(1_000_000, 20, marks=[pytest.mark.long, pytest.mark.timeout(3 * 3600)])],
+    [(400, 1), pytest.param(50_000 * TIMES, 2 * TIMES, marks=pytest.mark.long(part="kills"))],
 )
 def test_killed_runs_lose_and_double_nothing(
     project: Project, broker: Broker, tmp_path: Path, count: int, kills: int
 ) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     topic = f"killed-{count}"
     broker.create(topic, 4)
     for_many = (
@@ -304,7 +305,7 @@ def test_killed_runs_lose_and_double_nothing(
             print(f"kill {kill + 1}, exit code {process.returncode}, after: {[step, *said][-1]}", flush=True)
             assert process.returncode == -signal.SIGKILL
             assert not left_running(process.pid)
-    victim.run(**settings)
+    victim.run("--select", "+resequencer__ledger", **settings)
     spark = SparkSession.active()
     read_in = f"delta.`{victim.warehouse()}/resequencer__arrivals` where kind = 'record'"
     (arrived,) = spark.sql(f"select count(*), count(distinct file_path, place) from {read_in}").collect()

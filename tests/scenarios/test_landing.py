@@ -21,7 +21,7 @@ def released(project: Project) -> list[tuple[str, int]]:
     return [tuple(row) for row in rows]
 
 
-@pytest.mark.long
+@pytest.mark.usefixtures("verdicts_only")
 def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
     project.format = "csv"
     project.land(

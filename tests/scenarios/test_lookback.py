@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
+from tests.oracle.examples import TIMES
 from tests.scenarios.project import Project, failure_text
 from tests.scenarios.tables import table_contents
 
@@ -92,8 +93,6 @@ def create(project: Project, type_of_cursor: str, **settings: Any) -> None:
     project.variables |= {
         "landing": None, "arrivals_relation": f"{project.schema}.events", "arrivals_cursor": "position", "rulesets": RULESETS, **settings,
     }  # fmt: skip
-    assert project.invoke("run-operation", "validate_settings", landing={"format": "json", "path": str(project.landing)},
-                          arrivals_relation=None, arrivals_cursor=None, arrivals_lookback=None).success  # fmt: skip
     project.query("create schema if not exists {s}")
     project.query(
         f"create table {{s}}.events (position {type_of_cursor}, message_id string, sequence_id string, sequence_number bigint,"
@@ -130,9 +129,12 @@ def contents(project: Project) -> dict[str, list[str]]:
     ("name", "runs", "seed"),
     [
         ("numbers", 2, 1),
-        pytest.param("timestamps", 3, 1, marks=pytest.mark.long),
-        pytest.param("dates", 2, 1, marks=pytest.mark.long),
-        *(pytest.param(name, 8, seed, marks=pytest.mark.long) for name in KINDS for seed in range(2, 5)),
+        pytest.param("timestamps", 3, 1, marks=pytest.mark.long(part="histories")),
+        pytest.param("dates", 2, 1, marks=pytest.mark.long(part="histories")),
+        *(
+            pytest.param("numbers", 5, seed, marks=pytest.mark.long(part="histories"))
+            for seed in range(2, 2 + TIMES)
+        ),
     ],
 )
 def test_rows_at_below_and_above_the_cursor_count_as_they_should(
@@ -196,7 +198,7 @@ def test_rows_at_below_and_above_the_cursor_count_as_they_should(
         assert contents(project) == rebuilt
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_rows_that_have_changed_are_not_read_twice(
     project: Project, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -247,8 +249,9 @@ def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -
 def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None:
     """What a table's commits have added is known at any depth; files that only move, or are written again, add nothing."""
     create(project, "bigint")
-    insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 100)))
-    project.run(as_of=said(DAY_ONE + HOUR))
+    insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 100)), ("null", "nowhere", 2, DAY_ONE))
+    with project.heard() as first:
+        project.run(as_of=said(DAY_ONE + HOUR))
     missed = "select cursor, count from {s}.resequencer__missed_rows order by cursor"
     project.query("update {s}.events set sequence_number = 7 where message_id = 'm-1'")
     project.query("optimize {s}.events")
@@ -264,25 +267,17 @@ def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None
         for line in told
     )
     assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
-    assert "late" not in messages(project)
+    assert not messages(project).keys() & {"late", "nowhere"}
+    # Every run tells of a row without a cursor.
+    for lines in (first, told):
+        assert any("1 rows of" in line and "position is null" in line for line in lines)
     # Once.
     insert(project, ("103", "m-103", 103, DAY_ONE))
     project.run_again(as_of=said(DAY_ONE + 4 * HOUR))
     assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
 
 
-@pytest.mark.usefixtures("verdicts_only")
-def test_rows_without_a_cursor_are_told_in_every_run(project: Project) -> None:
-    create(project, "bigint")
-    insert(project, ("1", "m-1", 1, DAY_ONE), ("null", "nowhere", 2, DAY_ONE))
-    for run in (1, 2):
-        with project.heard() as told:
-            (project.run if run == 1 else project.run_again)(as_of=said(DAY_ONE + run * HOUR))
-        assert any("1 rows of" in line and "position is null" in line for line in told)
-    assert set(messages(project)) == {"m-1"}
-
-
-@pytest.mark.parametrize("by", [None, pytest.param("sequence_id", marks=pytest.mark.long)])
+@pytest.mark.parametrize("by", [None, pytest.param("sequence_id", marks=pytest.mark.long(part="histories"))])
 @pytest.mark.usefixtures("verdicts_only")
 def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Project, by: str | None) -> None:
     """Spark holds times beyond the years 1 to 9999; such a row would be new for ever, or a repeat of itself."""

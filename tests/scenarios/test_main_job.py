@@ -96,7 +96,7 @@ def test_real_arrivals_in_one_run(project: Project) -> None:
 
 
 @uplinks
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_real_arrivals_cut_in_five(new_project: Callable[[], Project]) -> None:
     lines = gzip.decompress(UPLINKS.read_bytes()).decode().splitlines()
     whole, cut = new_project(), new_project()
@@ -133,62 +133,49 @@ def message(number: int, minute: int, sequence: str = "example", **more: Any) ->
     }  # fmt: skip
 
 
-def test_sequences_with_a_bake_time_of_zero_alone(project: Project) -> None:
-    """No ruleset has keys of which only the order is known: nothing of those may be asked for."""
-    project.land("both.json", [message(2, 0), message(1, 1)])
-    project.run(rulesets=[{"name": "all", "bake_time": "0s"}], as_of="2026-03-01T11:00:00Z")
-    assert project.verdict_counts() == {"released": 1, "bypass/late": 1}
-
-
-@pytest.mark.long
-def test_classic_example_one_message_a_run(project: Project) -> None:
-    released: list[list[int]] = []
-    for minute, number in enumerate([3, 5, 1, 2, 4, 8, 9, 11, 23]):
-        project.land(f"{minute}.json", [message(number, minute)])
-        run = project.run_again if minute else project.run
-        run(as_of=f"2026-03-01T10:{minute:02d}:00Z")
-        seen = [number for numbers in released for number in numbers]
-        rows = project.query(
-            "select sequence_number as n from {s}.resequencer__released order by release_position"
-        )
-        assert [row["n"] for row in rows[: len(seen)]] == seen
-        released.append([row["n"] for row in rows[len(seen) :]])
-    assert released == [[], [], [1], [2, 3], [4, 5], [], [], [], []]
-    pending = project.query(
-        "select sequence_number, blocked_by, blocked_count from {s}.resequencer__pending order by 1"
-    )
-    assert [tuple(row) for row in pending] == [(8, 6, 4), (9, 6, 4), (11, 6, 4), (23, 6, 4)]
-    assert project.query("select next_expected from {s}.resequencer__next_expected")[0][0] == 6
-    missing = project.query(
-        "select range_start, range_end, status from {s}.resequencer__missing_ranges order by 1"
-    )
-    assert [tuple(row) for row in missing] == [(6, 7, "open"), (10, 10, "open"), (12, 22, "open")]
-
-
-def test_a_run_with_nothing_new_changes_nothing_and_says_so(
-    project: Project, capsys: pytest.CaptureFixture[str]
-) -> None:
-    project.land("a.json", [message(1, 0), message(3, 1), message(2, 50)])
+def test_runs_with_nothing_new(project: Project) -> None:
+    """No ruleset has keys of which only the order is known. A bake time of zero must not ask for their columns."""
+    rulesets: list[dict[str, Any]] = [
+        {"name": "zero", "match": {"properties": [{"sequence_id": "^zero$"}]}, "bake_time": "0s"},
+        {"name": "silent", "match": {"properties": [{"sequence_id": "^silent$"}]}, "expire_after": "70m"},
+        {"name": "rest"},
+    ]
+    project.variables["rulesets"] = rulesets
+    project.land("a.json", [
+        message(1, 0), message(3, 1), message(2, 50), message(2, 0, "zero"), message(1, 1, "zero"), message(2, 0, "silent"),
+        message(2, 0, "held"),
+    ])  # fmt: skip
     project.run(as_of="2026-03-01T10:30:00Z")
-    before = {
-        table: project.query(f"select * from {{s}}.resequencer__{table} order by 1, 2, 3") for table in TABLES
-    }
-    project.run(as_of="2026-03-01T10:40:00Z")
-    after = {
-        table: project.query(f"select * from {{s}}.resequencer__{table} order by 1, 2, 3") for table in TABLES
-    }
-    assert before == after
-    # Yet its clock was a clock: what lands later has landed after it.
+    assert project.verdict_counts("zero") == {"released": 1, "bypass/late": 1}
+
+    def tables() -> list[Any]:
+        return [
+            project.query(f"select * from {{s}}.resequencer__{table} order by 1, 2, 3") for table in TABLES
+        ]
+
+    def released(sequence: str) -> list[Any]:
+        return project.query(
+            "select sequence_number, date_format(released_at, 'HH:mm') from {s}.resequencer__released"
+            f" where sequence_id = '{sequence}' order by 1"
+        )
+
+    # The run changes nothing, but its clock counts: what lands later has landed after it.
+    before = tables()
+    project.run_again(as_of="2026-03-01T10:40:00Z")
+    assert tables() == before
     project.land("b.json", [message(4, 31)])
-    project.run(as_of="2026-03-01T11:00:00Z")
-    rows = project.query(
-        "select sequence_number, date_format(released_at, 'HH:mm') as t from {s}.resequencer__released order by 1"
+    project.run_again(as_of="2026-03-01T11:00:00Z")
+    assert released("example") == [(1, "10:00"), (2, "10:50"), (3, "10:50"), (4, "10:50")]
+    counts_from = "select date_format(effective_arrived_at, 'HH:mm') from {s}.resequencer__ledger where message_id = 'example-4'"
+    assert project.query(counts_from) == [("10:40",)]
+
+    # A silence and a changed setting are each reason enough for a batch.
+    project.run_again(as_of="2026-03-01T11:20:00Z")
+    assert project.verdict_counts("silent") == {"failure/expired": 1}
+    project.run_again(
+        as_of="2026-03-01T11:30:00Z", rulesets=[*rulesets[:2], {"name": "rest", "session_size": 0}]
     )
-    assert [tuple(row) for row in rows] == [(1, "10:00"), (2, "10:50"), (3, "10:50"), (4, "10:50")]
-    rows = project.query(
-        "select date_format(effective_arrived_at, 'HH:mm') as t from {s}.resequencer__ledger where message_id = 'example-4'"
-    )
-    assert rows[0]["t"] == "10:40"
+    assert released("held") == [(2, "11:30")]
 
 
 @pytest.mark.usefixtures("verdicts_only")
@@ -240,35 +227,6 @@ def test_malformed_records_fail_and_the_good_around_them_pass(project: Project) 
     assert [row[0] for row in held] == [9007199254740993, 9223372036854775807]
 
 
-def test_a_closed_sequence_is_remembered(project: Project) -> None:
-    project.land(
-        "a.json",
-        [
-            message(2, 2, is_last=True),
-            message(1, 1),
-            message(5, 0, "total", sequence_total=5),
-            message(6, 0, "total"),
-        ],
-    )
-    project.run(as_of="2026-03-01T10:10:00Z")
-    closure = project.query(
-        "select sequence_id, closed_by, last_number, date_format(closed_at, 'HH:mm') from {s}.resequencer__sequence_closure"
-    )
-    assert [tuple(row) for row in closure] == [("example", "completion", 2, "10:02")]
-    missing = project.query("select sequence_id, range_start, range_end from {s}.resequencer__missing_ranges")
-    assert [tuple(row) for row in missing] == [("total", 1, 4)]
-    project.land("b.json", [message(1, 11), message(3, 11), message(7, 11, "other")])
-    project.run_again(as_of="2026-03-01T10:20:00Z")
-    project.land("c.json", [message(2, 21)])
-    project.run_again(as_of="2026-03-01T10:30:00Z")
-    assert project.verdict_counts() == {
-        "released": 2, "bypass/duplicate": 2, "bypass/after_last": 2, "pending/waiting_for_predecessor": 2,
-    }  # fmt: skip
-    row = project.query("select * from {s}.resequencer__sequence_completeness where sequence_id = 'example'")
-    assert len(row) == 1
-    assert (row[0]["received_count"], row[0]["duplicate_count"], row[0]["is_complete"]) == (5, 2, True)
-
-
 @pytest.mark.usefixtures("verdicts_only")
 def test_relation_is_read_where_it_lies(project: Project, tmp_path: Path) -> None:
     project.land("unused.json", [])
@@ -300,8 +258,7 @@ def test_relation_is_read_where_it_lies(project: Project, tmp_path: Path) -> Non
 
 def test_rows_of_a_table_that_are_equal_are_late_each_by_itself(project: Project) -> None:
     """Nothing tells them apart, so nothing that is looked up by message may count them together."""
-    project.land("unused.json", [])
-    project.run("--select", "resequencer__arrivals", as_of="2026-01-01T00:00:00Z")
+    project.query("create schema {s}")
     project.query(
         "create table {s}.raw_events using delta as select 1L as kafka_offset, 'high' as message_id, 's' as sequence_id,"
         " 10L as sequence_number, timestamp'2026-02-01' as arrived_at"
@@ -322,12 +279,3 @@ def new_schema(project: Project) -> Project:
         schema=f"{project.schema}_relation", landing=project.landing,
         variables={"arrivals_relation": f"{project.schema}.raw_events", "arrivals_cursor": "kafka_offset"},
     )  # fmt: skip
-
-
-def test_nothing_is_missing_above_the_largest_number(project: Project) -> None:
-    largest = 2**63 - 1
-    rulesets = [{"name": "high", "start": largest - 6, "step": 2, "bake_time": "1h"}]
-    project.land("a.json", [message(largest, 0, is_last=True)])
-    project.run("--select", "+resequencer__missing_ranges", rulesets=rulesets, as_of="2026-03-01T10:30:00Z")
-    missing = project.query("select range_start, range_end, status from {s}.resequencer__missing_ranges")
-    assert [tuple(row) for row in missing] == [(largest - 6, largest - 2, "open")]

@@ -60,9 +60,29 @@ def at_common_clocks(runs: tuple[Run, ...]) -> tuple[Run, ...]:
     )
 
 
+# Messages look up their candidates by 32 kinds of equalities. The other kinds are tried.
+NAMES = [f"p{number}" for number in range(35)]
+MANY_KINDS = Run(
+    30, tuple(sub(name, {name: "1"}) for name in NAMES), tuple(m(name, 1, **{name: "1"}) for name in NAMES)
+)
+# An outcome that lands again in a later run counts once.
+FAILED = Report(4, outcome="failed", message_id="m", subscription="a")
+TOLD_TWICE = (
+    Run(
+        10, (sub("a", {}),), (m("m", 1),), (FAILED, Report(6, action="resume", action_id="r", instance="m/a"))
+    ),
+    Run(15, (sub("a", {}),), (), (FAILED,)),
+)
+
+
 def test_worked_examples(new_project: Callable[[], Project]) -> None:
     """All of them, side by side in one lake."""
-    runs = united([at_common_clocks(in_two_runs(one.runs)) for one in EXAMPLES])
+    runs = united(
+        [
+            at_common_clocks(in_two_runs(runs))
+            for runs in (*(one.runs for one in EXAMPLES), (MANY_KINDS,), TOLD_TWICE)
+        ]
+    )
     box = Box(new_project())
     box.check_runs(runs)
     # Every change says by what, that of a routing failure's report, too.
@@ -122,7 +142,7 @@ def test_reports_that_name_less_or_more(project: Project) -> None:
     ]  # fmt: skip
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_a_long_convoy(project: Project) -> None:
     """Followers are added at once; one by one these would take an hour."""
     box, count = Box(project), 100_000
@@ -163,7 +183,7 @@ def test_a_run_that_would_route_too_much_writes_nothing(new_project: Callable[[]
     )
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_instances_are_named_by_where_their_message_stands(new_project: Callable[[], Project]) -> None:
     """Without resequencer__message_identity, as by default: uids are made of files and places."""
     box = Box(new_project())
@@ -171,20 +191,6 @@ def test_instances_are_named_by_where_their_message_stands(new_project: Callable
     example = next(one for one in EXAMPLES if one.number == "16")
     box.run(example.runs[0])
     assert box.seen()["suspended"] == [("m1", "ans", "x1", "completed_with_discarded_messages", 1, False)]
-
-
-@pytest.mark.long
-def test_more_kinds_of_equalities_than_are_looked_up(new_project: Callable[[], Project]) -> None:
-    """Messages look up candidates by 32 of them; the others are tried."""
-    names = [f"p{number}" for number in range(35)]
-    run = Run(
-        30,
-        tuple(sub(name, {name: "1"}) for name in names),
-        tuple(m(name, 1, **{name: "1"}) for name in names),
-    )
-    box = Box(new_project())
-    box.run(run)
-    assert not differences(box.seen(), expected(rebuilt([run])))
 
 
 def rejected(box: Box) -> list[tuple[str, str]]:
@@ -195,7 +201,7 @@ def rejected(box: Box) -> list[tuple[str, str]]:
     return [(row["id"], row["reason"]) for row in rows]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_what_is_wrong_is_rejected_whenever_it_counts(new_project: Callable[[], Project]) -> None:
     """A faulty action or outcome that is later than the clock does nothing when the clock has reached it, either."""
     box = Box(new_project())
@@ -223,23 +229,7 @@ def test_what_is_wrong_is_rejected_whenever_it_counts(new_project: Callable[[], 
     assert [row["status_code"] for row in status] == [1]
 
 
-@pytest.mark.long
-def test_an_outcome_counts_once_in_all_runs(new_project: Callable[[], Project]) -> None:
-    box = Box(new_project())
-    first = Run(10, (sub("a", {}),), (m("m", 1),), (
-        Report(4, outcome="failed", message_id="m", subscription="a"),
-        Report(6, action="resume", action_id="r", instance="m/a"),
-    ))  # fmt: skip
-    box.run(first)
-    box.run(replace(first, clock=15, messages=(), reports=first.reports[:1]))
-    for arguments in ((), ("--full-refresh",)):
-        if arguments:
-            box.again(replace(first, clock=15), *arguments)
-        assert [one[:2] for one in box.seen()["queue"]] == [("m", "a")]
-        assert rejected(box) == []
-
-
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_convoys_whose_subscription_changes(new_project: Callable[[], Project]) -> None:
     """What is freed goes to the instance that it follows, unacknowledged, too; other names of values are other convoys."""
     box = Box(new_project())
@@ -261,7 +251,7 @@ def test_convoys_whose_subscription_changes(new_project: Callable[[], Project]) 
     assert [tuple(row) for row in lines] == [("c", None, uid("host", "h"))] * 2
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_settings_of_a_run_that_died_and_are_taken_back(new_project: Callable[[], Project]) -> None:
     """No batch has used them: they never were."""
     box = Box(new_project())
@@ -295,7 +285,7 @@ def test_queues_by_priority(new_project: Callable[[], Project]) -> None:
     assert box.seen()["failures"] == [("o", "no_subscription", "open", 1, None)]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_filters_of_service_bus(new_project: Callable[[], Project]) -> None:
     """Instead of predicates; a filter that changes is the new one from then on, and a rebuild knows both."""
     project = new_project()
@@ -356,7 +346,7 @@ def test_filters_of_service_bus(new_project: Callable[[], Project]) -> None:
     assert [(row["message_id"], row["reason"]) for row in failed] == [("m5", "no_match")]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_what_is_open_outlasts_tidying(new_project: Callable[[], Project]) -> None:
     """Every second batch tidies: copies of what was open go, small files become one, and nothing that is read changes."""
     box = Box(new_project())

@@ -121,37 +121,94 @@ def box(project: Project) -> Project:
     return project
 
 
-def test_parts(box: Project) -> None:
+EXACT = '{"a": 1.10, "b": "2.0", "c": [1e400, -0.50]}'
+PARTS = [
+    record("none", body="text", properties={"t": "x", "message_type": "no", "null": None, "parent_message_id": "m"}),
+    record("flagged", parts=[{"name": "body", "content": "ü", "is_body": True}, {"name": "pdf"}], body="not this"),
+    record("second", parts=[{"name": "pdf"}, {"name": "body", "content": "b", "is_body": "TRUE"}], message_type="t"),
+    record("two flagged", parts=[{"is_body": True}, {"is_body": True}]),
+    record("single", parts=[{"name": "a", "is_body": False}]),
+    record("several", parts=[{"name": "a", "content": "1"}, {"name": "a", "content": "2"}], message_type="t"),
+    record("as text", parts='[{"name": "a", "content": "1", "content_type": "text/plain"}]'),
+    json.dumps(record("exact"))[:-1] + f', "parts": [{{"name": 1.0, "content": {EXACT}}}, {{"content": 1.50}}]}}',
+    record("no body"),
+]  # fmt: skip
+
+NO_LIST = ["text", "", "null", 1, True, {"name": "a"}, '{"name": "a"}', [1], ["a"], [None], [{"name": "a"}, None],
+           [{"name": "a"}, 1], [[{"name": "a"}]], '[{"name": "a"}] x', '[{"name": "a"}]]', '[{"name": "a"}], []',
+           '[{"name": "a"}', "[" * 10_000, "\u0000"]  # fmt: skip
+ODD: dict[str, Any] = {
+    "many": [{"name": f"p{n}", "content": "x" * 100, "is_body": n == 500} for n in range(1000)],
+    "nul": [{"name": "a\u0000b", "content": "\u0000"}],
+    "nulls": [{"name": None, "content": None, "content_type": None, "is_body": None}],
+    "empty": [{}],
+    "others": [{"other": [1, {"a": None}], "Name": "b"}],
+    "mark": [{"content": "\ue0f11.5"}],
+    "quotes": [{"content": '"1.5" \'[]{}\\ \n'}],
+    "null": None,
+}
+HOSTILE = [record(f"bad {n}", parts=parts) for n, parts in enumerate(NO_LIST)]
+HOSTILE += [record(name, parts=parts) for name, parts in ODD.items()]
+HOSTILE += [record("no parts", parts=[]), record("perhaps", parts=[{"is_body": "perhaps"}])]
+HOSTILE += [record("object", parts=[{"is_body": {"a": 1.5}}])]
+
+PIPELINES = [
+    {"name": "PassThruReceive", "from": ["ftp"], "promote": "none"},
+    {"name": "XMLReceive", "from": ["edi", "ftp"], "promote": ["amount", "region"],
+     "message_type": "{{ xml_message_type('body') }}"},
+]  # fmt: skip
+PUBLISHER = {
+    "user_name": "concat(entity, '/', message_id)",
+    "originator_sid": "1 / length(body)",
+}
+ORDER = '<o:Order xmlns:o="http://a"/>'
+CONTEXT = {"amount": "7", "region": None, "colour": "red", "is_last": "perhaps"}
+THROUGH_PIPELINES = [
+    record("ftp", body=ORDER, properties={**CONTEXT, "entity": "ftp"}, message_type="t"),
+    record("edi", body=ORDER, properties={**CONTEXT, "entity": "edi"}, message_type="t"),
+    record(
+        "part",
+        parts=[{"content": "{}"}, {"content": ORDER, "is_body": True}],
+        properties={"Entity": "edi"},
+    ),
+    record("no xml", body="", properties={"entity": "edi"}, message_type="t"),
+    record("other", body=ORDER, properties={**CONTEXT, "entity": "http"}, message_type="t"),
+    record("bare", body="b"),
+]
+
+
+@pytest.fixture(scope="module")
+def shared(lake, tmp_path_factory) -> Project:
+    """One run over the records of several tests."""
+    variables = {"subscriptions": SUBSCRIPTIONS, "pipelines": PIPELINES, "publisher": PUBLISHER}
+    project = Project.in_folder(tmp_path_factory.mktemp("contents"), variables=variables)
+    for name, records in {"parts": PARTS, "hostile": HOSTILE, "pipelines": THROUGH_PIPELINES}.items():
+        project.land(f"{name}.json", records)
+    project.run("--select", *MODELS)
+    return project
+
+
+def only(records: list[Any], by_id: dict[str, Any]) -> dict[str, Any]:
+    """The entries that are of these records."""
+    ids = {(json.loads(one) if isinstance(one, str) else one)["message_id"] for one in records}
+    return {name: value for name, value in by_id.items() if name in ids}
+
+
+def test_parts(shared: Project) -> None:
     """The examples of parts; what stands there is exactly what was sent. The project's own tests hold."""
-    exact = '{"a": 1.10, "b": "2.0", "c": [1e400, -0.50]}'
-    box.land(
-        "parts.json",
-        [
-            record("none", body="text", properties={"t": "x", "message_type": "no", "null": None, "parent_message_id": "m"}),
-            record("flagged", parts=[{"name": "body", "content": "ü", "is_body": True}, {"name": "pdf"}], body="not this"),
-            record("second", parts=[{"name": "pdf"}, {"name": "body", "content": "b", "is_body": "TRUE"}], message_type="t"),
-            record("two flagged", parts=[{"is_body": True}, {"is_body": True}]),
-            record("single", parts=[{"name": "a", "is_body": False}]),
-            record("several", parts=[{"name": "a", "content": "1"}, {"name": "a", "content": "2"}], message_type="t"),
-            record("as text", parts='[{"name": "a", "content": "1", "content_type": "text/plain"}]'),
-            json.dumps(record("exact"))[:-1] + f', "parts": [{{"name": 1.0, "content": {exact}}}, {{"content": 1.50}}]}}',
-            record("no body"),
-        ],
-    )  # fmt: skip
-    box.run("--select", *MODELS)
-    assert failures(box) == {
+    assert only(PARTS, failures(shared)) == {
         "two flagged": ("invalid_parts", "more than one of the parts is flagged as body")
     }
-    found = parts_of(box)
+    found = only(PARTS, parts_of(shared))
     assert found["none"] == [("body", 1, "text")]
     assert found["flagged"] == [("body", 1, "ü"), ("pdf", 0, None)]
     assert found["second"] == [("pdf", 0, None), ("body", 1, "b")]
     assert found["single"] == [("a", 1, None)]
     assert found["several"] == [("a", 0, "1"), ("a", 0, "2")]
     assert found["as text"] == [("a", 1, "1")]
-    assert found["exact"] == [("1.0", 0, exact.replace(": ", ":").replace(", ", ",")), (None, 0, "1.50")]
+    assert found["exact"] == [("1.0", 0, EXACT.replace(": ", ":").replace(", ", ",")), (None, 0, "1.50")]
     assert found["no body"] == [("body", 1, None)]
-    spool = published(box)
+    spool = only(PARTS, published(shared))
     assert spool.keys() == found.keys()
     assert {name: row["num_parts"] for name, row in spool.items()} == {
         name: len(of) for name, of in found.items()
@@ -168,47 +225,29 @@ def test_parts(box: Project) -> None:
     }
     assert spool["none"]["promoted"] == ["t", "parent_message_id"]
     assert spool["none"]["parent_message_id"] == "m"
-    sizes = box.query(
+    sizes = shared.query(
         "select part_size, octet_length(part) as bytes from {s}.resequencer__parts order by part_size desc"
     )
     assert all(row["part_size"] == (row["bytes"] or 0) for row in sizes)
-    tested = box.invoke("test", "--select", "path:models/messagebox,test_type:unit", "every_part_is_counted")
+    tested = shared.invoke(
+        "test", "--select", "path:models/messagebox,test_type:unit", "every_part_is_counted"
+    )
     assert tested.success, failure_text(tested)
     assert sum(result.node.resource_type == "unit_test" for result in tested.result.results) == 11
 
 
-@pytest.mark.long
-def test_hostile_parts(box: Project) -> None:
+def test_hostile_parts(shared: Project) -> None:
     """Nothing that stands in the place of parts stops a run: it is a failure, and says what it is."""
-    no_list = ["text", "", "null", 1, True, {"name": "a"}, '{"name": "a"}', [1], ["a"], [None], [{"name": "a"}, None],
-               [{"name": "a"}, 1], [[{"name": "a"}]], '[{"name": "a"}] x', '[{"name": "a"}]]', '[{"name": "a"}], []',
-               '[{"name": "a"}', "[" * 10_000, "\u0000"]  # fmt: skip
-    good: dict[str, Any] = {
-        "many": [{"name": f"p{n}", "content": "x" * 100, "is_body": n == 500} for n in range(1000)],
-        "nul": [{"name": "a\u0000b", "content": "\u0000"}],
-        "nulls": [{"name": None, "content": None, "content_type": None, "is_body": None}],
-        "empty": [{}],
-        "others": [{"other": [1, {"a": None}], "Name": "b"}],
-        "mark": [{"content": "\ue0f11.5"}],
-        "quotes": [{"content": '"1.5" \'[]{}\\ \n'}],
-        "null": None,
-    }
-    records = [record(f"bad {n}", parts=parts) for n, parts in enumerate(no_list)]
-    records += [record(name, parts=parts) for name, parts in good.items()]
-    records += [record("no parts", parts=[]), record("perhaps", parts=[{"is_body": "perhaps"}])]
-    records += [record("object", parts=[{"is_body": {"a": 1.5}}])]
-    box.land("hostile.json", records)
-    box.run("--select", *MODELS)
-    failed = failures(box)
+    failed = only(HOSTILE, failures(shared))
     assert {name: reason for name, (reason, _) in failed.items()} == {
-        **{f"bad {n}": "invalid_parts" for n in range(len(no_list))},
+        **{f"bad {n}": "invalid_parts" for n in range(len(NO_LIST))},
         **dict.fromkeys(["no parts", "perhaps", "object"], "invalid_parts"),
     }
     assert failed["bad 0"][1] == "parts are no list of objects: text"
     assert failed["no parts"][1] == "parts are an empty list"
     assert failed["perhaps"][1] == "is_body of a part is neither true nor false: perhaps"
-    found = parts_of(box)
-    assert found.keys() == good.keys()
+    found = only(HOSTILE, parts_of(shared))
+    assert found.keys() == ODD.keys()
     assert len(found["many"]) == 1000
     assert [place for place, (_, is_body, _) in enumerate(found["many"]) if is_body] == [500]
     assert found["nul"] == [("a\u0000b", 1, "\u0000")]
@@ -217,7 +256,7 @@ def test_hostile_parts(box: Project) -> None:
     assert found["quotes"] == [(None, 1, '"1.5" \'[]{}\\ \n')]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_parts_by_expression(box: Project) -> None:
     """An expression makes parts as structs; over what Spark raises, a record is undecodable, and a list of something else stops."""
     box.variables["columns"] = {
@@ -237,38 +276,10 @@ def test_parts_by_expression(box: Project) -> None:
     assert "resequencer__columns.parts" in failure_text(refused)
 
 
-@pytest.mark.long
-def test_pipelines(box: Project) -> None:
+def test_pipelines(shared: Project) -> None:
     """What a pipeline promotes routes, what it does not is written only; names of the system are the system's."""
-    box.variables["pipelines"] = [
-        {"name": "PassThruReceive", "from": ["ftp"], "promote": "none"},
-        {"name": "XMLReceive", "from": ["edi", "ftp"], "promote": ["amount", "region"],
-         "message_type": "{{ xml_message_type('body') }}"},
-    ]  # fmt: skip
-    box.variables["publisher"] = {
-        "user_name": "concat(entity, '/', message_id)",
-        "originator_sid": "1 / length(body)",
-    }
-    xml = '<o:Order xmlns:o="http://a"/>'
-    properties = {"amount": "7", "region": None, "colour": "red", "is_last": "perhaps"}
-    box.land(
-        "pipelines.json",
-        [
-            record("ftp", body=xml, properties={**properties, "entity": "ftp"}, message_type="t"),
-            record("edi", body=xml, properties={**properties, "entity": "edi"}, message_type="t"),
-            record(
-                "part",
-                parts=[{"content": "{}"}, {"content": xml, "is_body": True}],
-                properties={"Entity": "edi"},
-            ),
-            record("no xml", body="", properties={"entity": "edi"}, message_type="t"),
-            record("other", body=xml, properties={**properties, "entity": "http"}, message_type="t"),
-            record("bare", body="b"),
-        ],
-    )
-    box.run("--select", *MODELS)
-    found = published(box, model="int_resequencer__publications")
-    spool = published(box)
+    found = only(THROUGH_PIPELINES, published(shared, model="int_resequencer__publications"))
+    spool = only(THROUGH_PIPELINES, published(shared))
     assert {name: row["pipeline"] for name, row in found.items()} == {
         "ftp": "PassThruReceive", "edi": "XMLReceive", "part": "XMLReceive", "no xml": "XMLReceive", "other": None, "bare": None,
     }  # fmt: skip
@@ -278,7 +289,7 @@ def test_pipelines(box: Project) -> None:
     assert {name: row["promoted"] for name, row in spool.items()} == {
         "ftp": [], "edi": ["amount"], "part": [], "no xml": [], "other": ["amount", "colour"], "bare": [],
     }  # fmt: skip
-    assert spool["edi"]["context"] == {**properties, "entity": "edi"}
+    assert spool["edi"]["context"] == {**CONTEXT, "entity": "edi"}
     assert spool["edi"]["user_name"] == "edi/edi"
     assert spool["bare"]["user_name"] is None
     assert spool["bare"]["originator_sid"] == "1.0"
@@ -292,7 +303,7 @@ def test_pipelines(box: Project) -> None:
     }  # fmt: skip
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_what_is_published(box: Project) -> None:
     """Nothing before the clock reaches it; what landed late, at the clock of the run before; without a time, never."""
     box.land(
@@ -315,10 +326,9 @@ def test_what_is_published(box: Project) -> None:
     ]  # fmt: skip
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_a_table_that_is_there(box: Project) -> None:
     """Messages of a table, with parts of its own type; their uids are made of cursor and place."""
-    assert box.invoke("run-operation", "validate_settings").success  # Spark stands
     box.query("create schema if not exists {s}")
     box.query(
         "create table {s}.events using delta as select 5L as position, 'a' as message_id, 'a' as sequence_id, '1' as sequence_number,"

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
+from tests.oracle.examples import TIMES
 from tests.oracle.messagebox import Run, rebuilt
 from tests.scenarios.messagebox import SEEN, Box, crowd, differences, expected, moment
 from tests.scenarios.process import ProcessProject, left_running, wait_for
@@ -52,20 +53,11 @@ def at_random(seed: int) -> list[tuple[int, str, int, float]]:
 
 
 # Run, where it is killed, after how many times, and how many seconds later.
-@pytest.mark.long
-@pytest.mark.parametrize(
-    "kills",
-    [
-        pytest.param([(1, "D written", 2, 0.0)], id="between the batches of a run"),
-        pytest.param(
-            [(0, "D", 1, 0.0), (0, "E", 1, 0.0)], id="between C, D and E", marks=[pytest.mark.long, pytest.mark.timeout(2 * 3600)]
-        ),
-        *(
-            pytest.param(at_random(seed), id=f"anywhere {seed}", marks=[pytest.mark.long, pytest.mark.timeout(2 * 3600)])
-            for seed in range(3)
-        ),
-    ],
-)  # fmt: skip
+BETWEEN_COMMITS = [(0, "D", 1, 0.0), (0, "E", 1, 0.0), (1, "D written", 2, 0.0)]
+
+
+@pytest.mark.long(part="kills")
+@pytest.mark.parametrize("kills", [BETWEEN_COMMITS, *map(at_random, range(1, TIMES))])
 def test_m5_killed_runs_leave_what_undisturbed_ones_do(
     project: Project, tmp_path: Path, kills: list[tuple[int, str, int, float]]
 ) -> None:
@@ -75,11 +67,10 @@ def test_m5_killed_runs_leave_what_undisturbed_ones_do(
     check_kills(box, HISTORY, tmp_path, kills)
 
 
-@pytest.mark.long
-@pytest.mark.timeout(2 * 3600)
+@pytest.mark.long(part="kills")
 def test_m5_random_cases_under_kills(project: Project, tmp_path: Path) -> None:
     """Before the MessageBox's commit, while it is written, and between the batches of a run."""
-    box, runs = Box(project, in_a_file=True), crowd(5000, 500, (20.0, 40.0))
+    box, runs = Box(project, in_a_file=True), crowd(5000, 100 * TIMES, (20.0, 40.0))
     check_kills(box, runs, tmp_path, [(0, "D", 1, 0.0), (1, "D written", 1, 2.0), (1, "D written", 2, 0.0)])
     project.run("--select", *SEEN, as_of=moment(runs[-1].clock))
     assert not differences(box.seen(), expected(rebuilt(runs)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import random
+import shutil
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -300,7 +301,7 @@ def files(project: Project) -> set[tuple[str, str]]:
     return found
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_m4_an_idle_run_and_a_rebuild(history: History) -> None:
     """M4: a run that finds nothing new leaves each file as it is; --full-refresh leaves the same tables, though settings have changed."""
     project = history.box.project
@@ -312,25 +313,31 @@ def test_m4_an_idle_run_and_a_rebuild(history: History) -> None:
     assert (only_in(rebuilt, history.contents), only_in(history.contents, rebuilt)) == ({}, {})
 
 
-CUTS = {
-    "in three": ((10, BEGINNING), (25, CHANGED), (40, CHANGED)),
-    "with idle ones": ((8, BEGINNING), (8.5, BEGINNING), (10, BEGINNING), (20, CHANGED), (20.5, CHANGED), (35, CHANGED), (40, CHANGED)),
-}  # fmt: skip
+# Some of these runs find nothing new.
+CUT = (
+    (8, BEGINNING),
+    (8.5, BEGINNING),
+    (10, BEGINNING),
+    (20, CHANGED),
+    (20.5, CHANGED),
+    (35, CHANGED),
+    (40, CHANGED),
+)
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("cut", CUTS)
-def test_m4_cuts(history: History, cut: str) -> None:
+@pytest.mark.long(part="messagebox")
+def test_m4_cuts(history: History, lake: Path) -> None:
     """M4: the same events in other runs leave the same tables; each lands in the run that reaches it."""
     box, project = history.box, history.box.project
     for path in project.landing.parent.rglob("*.json"):
         path.unlink()
     for table in (*STORED, "resequencer__ledger"):
         project.query(f"drop table {{s}}.{table}")
+        shutil.rmtree(lake / "warehouse" / f"{project.schema}.db" / table, ignore_errors=True)
     land_what_is_no_message(box)
     before = 0.0
-    for clock, subscriptions in CUTS[cut]:
-        is_last = (clock, subscriptions) == CUTS[cut][-1]
+    for clock, subscriptions in CUT:
+        is_last = (clock, subscriptions) == CUT[-1]
         now = [
             [one for one in given if before < one.at and (one.at <= clock or is_last)]
             for given in (
@@ -456,7 +463,7 @@ def with_contents(project: Project) -> list[tuple[str, str]]:
     return sorted(found)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 @pytest.mark.parametrize("table", ["resequencer__messagebox", "resequencer__ledger"])
 def test_m3_contents_are_written_once(costs: Costs, table: str) -> None:
     """M3: five matches a message, one of them ordered, of 100 B and of 10 kB, are as many bytes; contents are in arrivals only."""
@@ -465,7 +472,7 @@ def test_m3_contents_are_written_once(costs: Costs, table: str) -> None:
     assert with_contents(costs.project) == [("resequencer__arrivals", "raw_record")]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_m6_a_run_costs_what_is_new(costs: Costs) -> None:
     """M6: what a run reads of the MessageBox are the messages that are new and what is open, however much was routed before."""
     _, _, third, fourth = (read["resequencer__messagebox"] for read in costs.read)

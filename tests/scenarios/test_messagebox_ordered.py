@@ -12,6 +12,7 @@ import pytest
 import yaml
 from tests.oracle.contract import Arrival, Ruleset
 from tests.oracle.contract import Run as LedgerRun
+from tests.oracle.examples import TIMES
 from tests.oracle.messagebox import MessageBox, Report, Run, Status, run_by_run
 from tests.oracle.messagebox_examples import ALL, m, sub
 from tests.oracle.simulator import simulate
@@ -72,7 +73,7 @@ def test_worked_examples(new_project: Callable[[], Project]) -> None:
         assert queued(box.project) == as_they_came
 
 
-@pytest.mark.parametrize("table", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.parametrize("table", [False, pytest.param(True, marks=pytest.mark.long(part="messagebox"))])
 def test_contents_are_in_arrivals_only(project: Project, table: bool) -> None:
     """M3: the ledger tells repeats apart by a hash, and the outlets look contents up; from run to run, and in a rebuild."""
     ordered = {"group_by": "", "key": "##n##"}
@@ -141,7 +142,7 @@ def test_contents_are_in_arrivals_only(project: Project, table: bool) -> None:
     assert hashes["n"] == 2
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_what_waits_stands_in_the_queue(new_project: Callable[[], Project]) -> None:
     """Until it is released, and with acknowledged until it is delivered; its instance is the group's."""
     box = Box(new_project())
@@ -224,7 +225,7 @@ def test_what_waits_stands_in_the_queue(new_project: Callable[[], Project]) -> N
     assert {row["message_uid"]: minutes(row["unreferenced_since"]) for row in references} == {m1: 12, m2: 12}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_outcomes_are_of_the_subscription_and_message_that_they_name(
     new_project: Callable[[], Project],
 ) -> None:
@@ -301,7 +302,7 @@ def test_outcomes_are_of_the_subscription_and_message_that_they_name(
     assert tested.success, failure_text(tested)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_the_sample(project: Project) -> None:
     """The bundled sample with the subscriptions that docs/messagebox.md runs it with."""
     given = yaml.safe_load((ROOT / "seeds/subscriptions.vars").read_text(encoding="utf-8"))
@@ -331,7 +332,7 @@ def test_the_sample(project: Project) -> None:
     }
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_a_messagebox_that_is_built_again_alone(new_project: Callable[[], Project]) -> None:
     """The ledger has taken what it would take again: the run stops."""
     box = Box(new_project())
@@ -422,11 +423,10 @@ def verdicts(project: Project) -> list[tuple[Any, ...]]:
     ]  # fmt: skip
 
 
-@pytest.mark.long
-@pytest.mark.parametrize(("first", "count"), [(0, 3), (3, 200)])
-def test_random_cases(new_project: Callable[[], Project], first: int, count: int) -> None:
+@pytest.mark.long(part="routing")
+def test_random_cases(new_project: Callable[[], Project]) -> None:
     """Side by side: after each run, and after a rebuild, the ledger says what its simulator makes of what the MessageBox's says."""
-    runs = united([random_case(seed) for seed in range(first, first + count)])
+    runs = united([random_case(seed) for seed in range(100 * TIMES)])
     names = [one.name for one in runs[0].subscriptions if one.is_ordered]
     arrived_at = {one.message_id: one.at for what in runs for one in what.messages}
     box = Box(new_project())

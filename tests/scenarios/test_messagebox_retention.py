@@ -58,7 +58,7 @@ def messages(box: Box, model: str) -> set[str]:
     )
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_what_is_done_is_forgotten(box: Box) -> None:
     subscribe = Report(
         1, action="subscribe", subscription="host", instance="mine", values=("7",), action_id="s"
@@ -89,7 +89,7 @@ def test_what_is_done_is_forgotten(box: Box) -> None:
         assert result.success, failure_text(result)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_references_stay_as_long_as_their_messages(project: Project) -> None:
     """A run without messages: from then on records and references are merged at different times."""
     box = Box(project)

@@ -363,7 +363,7 @@ def check_suspended(project: Project) -> None:
     }  # fmt: skip
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_contents(new_project: Callable[[], Project]) -> None:
     """One run: a message of two parts with all that tells who published it, and one with nothing but a body."""
     project = new_project()

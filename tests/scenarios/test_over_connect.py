@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from pyspark.sql import SparkSession
 from tests.adapter.spark_home import connect_server
+from tests.oracle.examples import TIMES
 from tests.scenarios.hostile import landing
 from tests.scenarios.process import ProcessProject
 from tests.scenarios.project import LEFT_OUT, ROOT, Project
@@ -32,7 +33,7 @@ def contents(project: Project) -> dict[str, list[str]]:
 
 
 # Advice is one more process of Python for each of its models, on both sides.
-@pytest.mark.parametrize("advice", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.parametrize("advice", [False, pytest.param(True, marks=pytest.mark.long(part="servers"))])
 def test_the_same_tables_as_embedded(remote: str, project: Project, tmp_path: Path, advice: bool) -> None:
     for file in (ROOT / "seeds" / "landing").iterdir():
         shutil.copy(file, project.landing)
@@ -58,7 +59,7 @@ def test_the_same_tables_as_embedded(remote: str, project: Project, tmp_path: Pa
     assert found == contents(project)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 def test_hostile_values_are_judged_as_embedded(remote: str, project: Project) -> None:
     lines, _ = landing(1)
     project.land("part-1.json", lines[::3])
@@ -74,9 +75,9 @@ def test_hostile_values_are_judged_as_embedded(remote: str, project: Project) ->
 
 
 # The first round is two first runs on an empty lake.
-@pytest.mark.parametrize("rounds", [2, 10])
-@pytest.mark.long
-def test_two_runs_at_once(remote: str, new_project: Callable[[], Project], rounds: int) -> None:
+@pytest.mark.long(part="servers")
+def test_two_runs_at_once(remote: str, new_project: Callable[[], Project]) -> None:
+    rounds = 3 * TIMES
     alone = new_project()
     both = ProcessProject.on_server(remote, f"both_{rounds}", alone.landing)
     for number in range(rounds):

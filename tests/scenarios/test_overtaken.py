@@ -33,7 +33,7 @@ def write(project: Project, model: str, statement: str) -> None:
     session.sql(f"insert overwrite table {project.schema}.{model} select * from ({nest_steps(statement)})")
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_an_overtaken_run_changes_nothing(project: Project) -> None:
     project.variables = {"resend": {}}
     project.leaves_out = []

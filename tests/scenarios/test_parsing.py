@@ -1,10 +1,11 @@
-"""Tests share what dbt has parsed (project.py). That hides nothing only while most settings leave the graph as it is."""
+"""Tests share what dbt has parsed (manifests.py). That hides nothing only while most settings leave the graph as it is."""
 
 from typing import Any
 
 import pytest
 from dbt.contracts.graph.manifest import Manifest
-from tests.scenarios.project import OF_A_RUN, Project
+from tests.scenarios.manifests import OF_A_RUN
+from tests.scenarios.project import Project
 
 COMMON: dict[str, Any] = {
     "as_of": "newest", "columns": {"body": "upper(text)"}, "landing": {"format": "csv", "path": "elsewhere"}, "compile_from": 0,

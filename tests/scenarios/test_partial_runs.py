@@ -9,7 +9,8 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.scenarios.project import ROOT, Project, copy_of_project, failure_text
+from tests.scenarios.manifests import Edit
+from tests.scenarios.project import ROOT, Project, copy_of_project
 from tests.scenarios.tables import table_contents
 from tests.scenarios.test_main_job import message
 
@@ -48,7 +49,7 @@ def undisturbed(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> list[Co
     return held
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_runs_of_some_models(project: Project, undisturbed: list[Contents]) -> None:
     land(project, 0)
     for selection in (
@@ -71,32 +72,27 @@ def test_runs_of_some_models(project: Project, undisturbed: list[Contents]) -> N
     assert contents(project) == undisturbed[1]
 
 
-def test_a_model_that_fails_in_the_middle(
-    project: Project, undisturbed: list[Contents], tmp_path: Path
-) -> None:
+def test_a_model_that_fails_in_the_middle(project: Project, undisturbed: list[Contents]) -> None:
     land(project, 0)
     project.run(**settings(0))
     land(project, 1)
-    project.root = copy_of_project(tmp_path / "broken")
     # Before the ledger's commit nothing has changed, after it everything.
     for model, expected in [
         ("routing/int_resequencer__routed", undisturbed[0]),
         ("ledger/resequencer__ledger", undisturbed[0]),
         ("outlets/resequencer__bypass", undisturbed[1]),
     ]:
-        path = project.root / "models" / f"{model}.sql"
-        right = path.read_text()
-        path.write_text(right.replace("select * from final", "select *, no_such_column from final"))
-        failed = project.invoke("run", "--exclude", *project.leaves_out, **settings(1))
-        assert "no_such_column" in failure_text(failed)
-        path.write_text(right)
+        project.edits = [
+            Edit(f"models/{model}.sql", "select * from final", "select *, no_such_column from final")
+        ]
+        assert "no_such_column" in project.refusal("--exclude", *project.leaves_out, **settings(1))
         assert contents(project) == expected, model
-    project.root = ROOT
+    project.edits = []
     project.run(**settings(1))
     assert contents(project) == undisturbed[1]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_models_that_come_later(project: Project, undisturbed: list[Contents], tmp_path: Path) -> None:
     project.root = copy_of_project(tmp_path / "small")
     for folder in ("outlets", "sequences", "advice"):

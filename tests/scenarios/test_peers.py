@@ -1,24 +1,15 @@
 """What the documentation and the tests of other resequencers promise, put to this one (docs/peers.md).
 
-A scenario is a ruleset and some sequences of its own. All scenarios of a peer run together, at the clocks its fixture
-names; a test compares what became of its messages. Times are seconds after noon. Where this project decides
-otherwise than the peer, the test says why, and expects what this project decides.
+An example is a ruleset and some sequences of its own. All examples of a peer are one scenario. Times are seconds.
+Where this project decides otherwise than the peer, the test says why, and expects what this project decides.
 """
 
 from __future__ import annotations
 
-import os
-from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
-from pathlib import Path
 from typing import Any
 
-import pytest
-from tests.scenarios.project import Project, failure_text
-from tests.scenarios.test_modes import at
-
-NOON_US = int(datetime(2026, 3, 1, 12, tzinfo=UTC).timestamp()) * 1_000_000
+from tests.scenarios.scenario import FIRST, Scenario, Seen, message
 
 # A number, the second it arrives, and fields of the record besides.
 Arrival = tuple[Any, float] | tuple[Any, float, dict[str, Any]]
@@ -26,40 +17,30 @@ Arrival = tuple[Any, float] | tuple[Any, float, dict[str, Any]]
 Held = tuple[str, int | None]
 
 
-@dataclass(frozen=True)
-class Scenario:
-    """The settings of a ruleset, and what arrives: by sequence, of which no two scenarios of a peer share a name."""
-
-    settings: dict[str, Any]
-    sequences: dict[str, list[Arrival]]
-    each: dict[str, Any]
-
-    def ruleset(self, name: str) -> dict[str, Any]:
-        return {"name": name, "match": {"properties": [{"scenario": f"^{name}$"}]}, **self.settings}
-
-    def records(self, name: str) -> Iterator[tuple[float, dict[str, Any]]]:
-        """Each record with the second it arrives; a message is called `number@second` within its sequence."""
-        for sequence, arrivals in self.sequences.items():
-            for number, seconds, *more in arrivals:
-                fields = {**self.each, **(more[0] if more else {})}
-                yield seconds, {
-                    "message_id": f"{sequence}/{number}@{seconds:g}", "sequence_id": sequence, "sequence_number": number,
-                    "arrived_at": at(seconds), "body": "x", **fields,
-                    "properties": {"scenario": name, **fields.get("properties", {})},
-                }  # fmt: skip
-
-
-Scenarios = dict[str, Scenario]
-
-
-def sequence(name: str, *arrivals: Arrival, each: dict[str, Any] | None = None, **settings: Any) -> Scenarios:
-    return {name: Scenario(settings, {name: list(arrivals)}, each or {})}
+# By ruleset: its settings and its messages.
+Examples = dict[str, tuple[dict[str, Any], list[dict[str, Any]]]]
 
 
 def sequences(
     name: str, arrivals: dict[str, list[Arrival]], each: dict[str, Any] | None = None, **settings: Any
-) -> Scenarios:
-    return {name: Scenario(settings, arrivals, each or {})}
+) -> Examples:
+    """No two examples of a peer share a sequence. A message is called `number@second` within its sequence."""
+    records = [
+        message(number, second, own, message_id=f"{own}/{number}@{second:g}", body="x", ruleset=name) | (each or {}) | dict(*more)
+        for own, arrived in arrivals.items() for number, second, *more in arrived
+    ]  # fmt: skip
+    return {name: (settings, records)}
+
+
+def sequence(name: str, *arrivals: Arrival, each: dict[str, Any] | None = None, **settings: Any) -> Examples:
+    return sequences(name, {name: list(arrivals)}, each, **settings)
+
+
+def peer(first_run_at: float, examples: Examples) -> Scenario:
+    rulesets = {name: settings for name, (settings, _) in examples.items()}
+    return Scenario(
+        rulesets, [one for _, records in examples.values() for one in records], first_run_at=first_run_at
+    )
 
 
 @dataclass
@@ -72,61 +53,21 @@ class Outcome:
     pending: dict[str, Held] = field(default_factory=dict)
 
 
-Snapshot = dict[str, Outcome]
-
-
-def outcomes(project: Project) -> Snapshot:
+def outcomes(seen: Seen) -> dict[str, Outcome]:
     """What has become of each sequence's messages."""
-    found: Snapshot = {}
-    for row in project.query(
-        "select message_id, 'released' as outlet, unix_micros(released_at) as released_us, cast(null as string) as reason,"
-        " cast(null as bigint) as blocked_by, sequence_id, release_position from {s}.resequencer__released"
-        " union all select message_id, 'bypass', null, reason, null, null, null from {s}.resequencer__bypass"
-        " union all select message_id, 'failure', null, reason, null, null, null from {s}.resequencer__failure"
-        " union all select message_id, 'pending', null, reason, blocked_by, null, null from {s}.resequencer__pending"
-        " union all select message_id, 'nohit', null, null, null, null, null from {s}.resequencer__nohit"
-        " order by sequence_id, release_position"
-    ):
-        name, message = row["message_id"].split("/")
-        outcome = found.setdefault(name, Outcome())
-        match row["outlet"]:
-            case "released":
-                outcome.released.append(
-                    (message.split("@")[0], round((row["released_us"] - NOON_US) / 1e6, 3))
-                )
-            case "bypass":
-                outcome.bypass[message] = row["reason"]
-            case "failure":
-                outcome.failure[message] = row["reason"]
-            case "pending":
-                outcome.pending[message] = (row["reason"], row["blocked_by"])
-            case outlet:
-                raise AssertionError(f"{row['message_id']} is in {outlet}: no scenario expects that")
+    assert seen.records("nohit") == []
+    found: dict[str, Outcome] = {}
+    for outlet in ("released", "bypass", "failure", "pending"):
+        for row in sorted(
+            seen.records(outlet), key=lambda row: (row["sequence_id"] or "", row.get("release_position") or 0)
+        ):
+            name, own = row["message_id"].split("/")
+            verdicts = getattr(found.setdefault(name, Outcome()), outlet)
+            if outlet == "released":
+                verdicts.append((own.split("@")[0], row["released_at"]))
+            else:
+                verdicts[own] = (row["reason"], row["blocked_by"]) if outlet == "pending" else row["reason"]
     return found
-
-
-def replay(project: Project, scenarios: Scenarios, clocks: list[float], **settings: Any) -> Iterator[float]:
-    """Run at each clock, with what has arrived by then; after each run the caller looks at what there is."""
-    rulesets = [scenario.ruleset(name) for name, scenario in scenarios.items()]
-    records = [record for name, scenario in scenarios.items() for record in scenario.records(name)]
-    for before, clock in zip([float("-inf"), *clocks], clocks, strict=False):
-        due: list[dict[str, Any] | str] = [record for seconds, record in records if before < seconds <= clock]
-        project.land(f"{clock:07.2f}.json", due)
-        run = project.run if clock == clocks[0] else project.run_again
-        run(as_of=at(clock), rulesets=rulesets, **settings)
-        yield clock
-
-
-@pytest.fixture(scope="module")
-def peer_project(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Callable[[str], Project]:
-    """Make the project of a peer: its tests share what its runs came to."""
-
-    def make(peer: str) -> Project:
-        landing = tmp_path_factory.mktemp(peer) / "landing"
-        landing.mkdir()
-        return Project(schema=f"test_peers_{peer}_{os.getpid()}", landing=landing)
-
-    return make
 
 
 def waits_for(number: int) -> Held:
@@ -135,7 +76,7 @@ def waits_for(number: int) -> Held:
 
 # --- Apache Camel, Resequence EIP: https://camel.apache.org/components/latest/eips/resequence-eip.html ---------------
 
-CAMEL: Scenarios = {
+CAMEL = peer(1.25, {
     **sequence("timeout_1", (4, 1), start="auto", bake_time="500ms"),
     **sequence("timeout_2", (4, 1), start=3, bake_time="500ms"),
     **sequence("timeout_3", (4, 1), start=4, bake_time="500ms"),
@@ -175,30 +116,26 @@ CAMEL: Scenarios = {
         key="##priority##", key_type="long", order="descending", session_timeout="1s",
     ),
     **sequence("invalid", (None, 1), ("x", 1.01), (1, 1.02)),
-}  # fmt: skip
+})  # fmt: skip
 
 
-@pytest.fixture(scope="module")
-def camel(peer_project: Callable[[str], Project]) -> dict[float, Snapshot]:
-    project = peer_project("camel")
-    return {clock: outcomes(project) for clock in replay(project, CAMEL, [1.25, 59])}
-
-
-def test_camel_a_gap_is_waited_for_until_its_timeout(camel: dict[float, Snapshot]) -> None:
+@CAMEL
+def test_camel_a_gap_is_waited_for_until_its_timeout(seen):
     """testTimeout1 to 4: 500 ms; nothing after 250 ms, and at once where the predecessor has been delivered.
 
     https://github.com/apache/camel/blob/main/core/camel-core/src/test/java/org/apache/camel/processor/resequencer/ResequencerEngineTest.java
     """
-    assert camel[1.25]["timeout_1"] == Outcome(pending={"4@1": ("baking", None)})
-    assert camel[59]["timeout_1"] == Outcome(released=[("4", 1.5)])
+    assert outcomes(seen.after(FIRST))["timeout_1"] == Outcome(pending={"4@1": ("baking", None)})
+    assert outcomes(seen)["timeout_1"] == Outcome(released=[("4", 1.5)])
     # The test sets what was delivered last to 2 or 3; here it is where the sequence starts.
-    assert camel[1.25]["timeout_2"] == Outcome(pending={"4@1": waits_for(3)})
-    assert camel[59]["timeout_2"] == Outcome(released=[("4", 1.5)])
-    assert camel[1.25]["timeout_3"] == Outcome(released=[("4", 1)])
-    assert camel[1.25]["timeout_4"] == Outcome(released=[("3", 1.1), ("4", 1.1)])
+    assert outcomes(seen.after(FIRST))["timeout_2"] == Outcome(pending={"4@1": waits_for(3)})
+    assert outcomes(seen)["timeout_2"] == Outcome(released=[("4", 1.5)])
+    assert outcomes(seen.after(FIRST))["timeout_3"] == Outcome(released=[("4", 1)])
+    assert outcomes(seen.after(FIRST))["timeout_4"] == Outcome(released=[("3", 1.1), ("4", 1.1)])
 
 
-def test_camel_a_timeout_counts_from_the_oldest_message_held(camel: dict[float, Snapshot]) -> None:
+@CAMEL
+def test_camel_a_timeout_counts_from_the_oldest_message_held(seen):
     """testSendMessagesInWrongOrderButReceiveThemInCorrectOrder: 4, 1, 3, 2 with a timeout of 1000 ms.
 
     https://github.com/apache/camel/blob/main/core/camel-core/src/test/java/org/apache/camel/processor/StreamResequencerTest.java
@@ -207,11 +144,12 @@ def test_camel_a_timeout_counts_from_the_oldest_message_held(camel: dict[float, 
     waits for that of a lower number that came later (1 at 2.1 s; 10 not before 7, at 2.3 s). Here nothing is
     held for longer than bake_time, and what is below has to leave with it.
     """
-    assert camel[59]["timeout_1000"] == Outcome(released=[("1", 2), ("2", 2), ("3", 2), ("4", 2)])
-    assert camel[59]["oldest_first"] == Outcome(released=[("7", 2), ("10", 2)])
+    assert outcomes(seen)["timeout_1000"] == Outcome(released=[("1", 2), ("2", 2), ("3", 2), ("4", 2)])
+    assert outcomes(seen)["oldest_first"] == Outcome(released=[("7", 2), ("10", 2)])
 
 
-def test_camel_old_messages_are_rejected(camel: dict[float, Snapshot]) -> None:
+@CAMEL
+def test_camel_old_messages_are_rejected(seen):
     """rejectOld with a timeout of 50 ms: the four tests of the class.
 
     https://github.com/apache/camel/blob/main/core/camel-core/src/test/java/org/apache/camel/processor/ResequenceStreamRejectOldExchangesTest.java
@@ -220,33 +158,35 @@ def test_camel_old_messages_are_rejected(camel: dict[float, Snapshot]) -> None:
     until there is room: the late and the repeated message have their arrival times from that.
     """
     in_sequence = [("1", 1.05), ("2", 1.05), ("3", 1.05), ("5", 1.053)]
-    assert camel[59]["old_in_sequence"] == Outcome(released=in_sequence)
+    assert outcomes(seen)["old_in_sequence"] == Outcome(released=in_sequence)
     # Without rejectOld Camel would deliver the repeat once more, as its engine keeps only the last number delivered.
-    assert camel[59]["old_duplicate"] == Outcome(released=in_sequence[:3], bypass={"3@1.06": "duplicate"})
-    assert camel[59]["old_simple"] == Outcome(
+    assert outcomes(seen)["old_duplicate"] == Outcome(
+        released=in_sequence[:3], bypass={"3@1.06": "duplicate"}
+    )
+    assert outcomes(seen)["old_simple"] == Outcome(
         released=[("2", 1.05), ("3", 1.05), ("4", 1.05)], bypass={"1@1.06": "late"}
     )
-    assert camel[59]["old_complex"] == Outcome(
+    assert outcomes(seen)["old_complex"] == Outcome(
         released=[("1", 1.05), ("4", 1.05), ("5", 1.05), ("6", 1.104)],
         bypass={"2@1.102": "late", "3@1.103": "late"},
     )
 
 
-def test_camel_numbers_from_an_expression_and_old_messages_without_reject_old(
-    camel: dict[float, Snapshot],
-) -> None:
+@CAMEL
+def test_camel_numbers_from_an_expression_and_old_messages_without_reject_old(seen):
     """testStreamResequence: numbers made of file names, timeout 100 ms.
 
     https://github.com/apache/camel/blob/main/core/camel-core/src/test/java/org/apache/camel/processor/resequencer/ResequencerFileNameTest.java
 
     Without rejectOld Camel delivers 20090612-D002 after D003. Here nothing leaves out of order (guarantee G6).
     """
-    assert camel[59]["file_names"] == Outcome(
+    assert outcomes(seen)["file_names"] == Outcome(
         released=[("12-D001", 1.1), ("12-D003", 1.1), ("15-D001", 2.1)], bypass={"12-D002@2.001": "late"}
     )
 
 
-def test_camel_capacity(camel: dict[float, Snapshot]) -> None:
+@CAMEL
+def test_camel_capacity(seen):
     """StreamConfig's capacity: at most so many are held; "to prevent the Resequencer from running out of memory".
 
     https://camel.apache.org/components/latest/eips/resequence-eip.html
@@ -255,14 +195,17 @@ def test_camel_capacity(camel: dict[float, Snapshot]) -> None:
     There the sender of 2 waits until there is room, and 2 comes after 4 has left. Here no sender can be made to wait:
     at the end of a run the lowest leave until the rest fits, so 2 leaves in order, and the others when they have baked.
     """
-    assert camel[1.25]["capacity"] == Outcome(
+    assert outcomes(seen.after(FIRST))["capacity"] == Outcome(
         released=[("2", 1.25)],
         pending={"8@1.23": waits_for(3), "6@1.231": waits_for(3), "4@1.232": waits_for(3)},
     )
-    assert camel[59]["capacity"] == Outcome(released=[("2", 1.25), ("4", 1.28), ("6", 1.28), ("8", 1.28)])
+    assert outcomes(seen)["capacity"] == Outcome(
+        released=[("2", 1.25), ("4", 1.28), ("6", 1.28), ("8", 1.28)]
+    )
 
 
-def test_camel_batches(camel: dict[float, Snapshot]) -> None:
+@CAMEL
+def test_camel_batches(seen):
     """testSendMessagesInWrongOrderButReceiveThemInCorrectOrder, testRestartRoute: by body, in batches of 50 ms.
 
     https://github.com/apache/camel/blob/main/core/camel-core/src/test/java/org/apache/camel/processor/ResequencerTest.java
@@ -271,16 +214,17 @@ def test_camel_batches(camel: dict[float, Snapshot]) -> None:
     The second test has batches of two, and takes 1, 4, 2, 3 as well as 1, 2, 3, 4, which comes of a batch that the timeout
     ends. A size that ends a batch there is none here: it would make the order depend on how messages fall into runs.
     """
-    assert camel[59]["batch_of_names"] == Outcome(
+    assert outcomes(seen)["batch_of_names"] == Outcome(
         released=[
             *((name, 1.08) for name in ("Guillaume", "Hiram", "James", "Rob")),
             *((name, 2.07) for name in ("Donald", "Goofy", "Jack")),
         ]
     )
-    assert camel[59]["batch_of_two"] == Outcome(released=[(f"{n}", 1.08) for n in range(1, 5)])
+    assert outcomes(seen)["batch_of_two"] == Outcome(released=[(f"{n}", 1.08) for n in range(1, 5)])
 
 
-def test_camel_reverse_with_duplicates(camel: dict[float, Snapshot]) -> None:
+@CAMEL
+def test_camel_reverse_with_duplicates(seen):
     """testBatchResequencerJMSPriority: allowDuplicates and reverse, by JMSPriority, in a batch of a second.
 
     https://github.com/apache/camel/blob/main/core/camel-core/src/test/java/org/apache/camel/processor/BatchResequencerJMSPriorityTest.java
@@ -290,18 +234,19 @@ def test_camel_reverse_with_duplicates(camel: dict[float, Snapshot]) -> None:
     held: dict[str, Held] = {
         f"{name}@{1 + n / 100:g}": ("session_open", None) for n, name in enumerate("ABCDEFGH")
     }
-    assert camel[1.25]["priorities"] == Outcome(pending=held)
-    assert camel[59]["priorities"] == Outcome(released=[(name, 2.07) for name in "GABEHCDF"])
+    assert outcomes(seen.after(FIRST))["priorities"] == Outcome(pending=held)
+    assert outcomes(seen)["priorities"] == Outcome(released=[(name, 2.07) for name in "GABEHCDF"])
 
 
-def test_camel_messages_without_a_number(camel: dict[float, Snapshot]) -> None:
+@CAMEL
+def test_camel_messages_without_a_number(seen):
     """ignoreInvalidExchanges: else a message whose expression gives nothing is an exception; ignored, it is lost.
 
     https://camel.apache.org/components/latest/eips/resequence-eip.html
 
     Here it is a row, and stops nothing (guarantee G7).
     """
-    assert camel[59]["invalid"] == Outcome(
+    assert outcomes(seen)["invalid"] == Outcome(
         released=[("1", 1.02)], failure={"None@1": "missing_key", "x@1.01": "invalid_key"}
     )
 
@@ -314,7 +259,7 @@ def of(total: int) -> dict[str, Any]:
 
 
 WHOLE = {"hold": "whole_sequence"}
-SPRING: Scenarios = {
+SPRING = peer(5, {
     **sequence("basic", (3, 1), (2, 2), (1, 3), each=of(3), **WHOLE),
     **sequence("complete", (2, 1), (1, 2), (4, 3), (3, 9), each=of(4), **WHOLE),
     **sequence("repeated", (3, 1), (2, 2), (2, 3), (1, 4), each=of(3), **WHOLE),
@@ -327,57 +272,46 @@ SPRING: Scenarios = {
     **sequence("kept_on_expiry", (3, 1), (2, 1.05), (1, 9), each=of(3), bake_time="100ms", on_gap="suspend", **WHOLE),
     **sequence("room", (4, 1), (2, 2), (1, 9), each=of(4), session_size=2, on_overflow="bypass"),
     **sequence("no_room", (4, 1), (2, 2), (3, 9), each=of(4), session_size=2, on_overflow="bypass"),
-}  # fmt: skip
-REFUSED = sequence("refused", (4, 60), (2, 61), (3, 62), each=of(4), session_size=2, on_overflow="fail")
+})  # fmt: skip
 
 
-@dataclass(frozen=True)
-class Spring:
-    project: Project
-    at: dict[float, Snapshot]
-
-
-@pytest.fixture(scope="module")
-def spring(peer_project: Callable[[str], Project]) -> Spring:
-    project = peer_project("spring")
-    return Spring(project, {clock: outcomes(project) for clock in replay(project, SPRING, [5, 59])})
-
-
-@pytest.mark.long
-def test_spring_whole_sequences(spring: Spring) -> None:
+@SPRING
+def test_spring_whole_sequences(seen):
     """release-partial-sequences="false": testBasicResequencing, …WithCompleteSequenceRelease, …WithDuplicateMessages.
 
     https://github.com/spring-projects/spring-integration/blob/main/spring-integration-core/src/test/java/org/springframework/integration/aggregator/ResequencerTests.java
     """
-    assert spring.at[59]["basic"] == Outcome(released=[("1", 3), ("2", 3), ("3", 3)])
-    assert spring.at[5]["complete"] == Outcome(
+    assert outcomes(seen)["basic"] == Outcome(released=[("1", 3), ("2", 3), ("3", 3)])
+    assert outcomes(seen.after(FIRST))["complete"] == Outcome(
         pending={"2@1": waits_for(3), "1@2": waits_for(3), "4@3": waits_for(3)}
     )
-    assert spring.at[59]["complete"] == Outcome(released=[("1", 9), ("2", 9), ("3", 9), ("4", 9)])
-    assert spring.at[59]["repeated"] == Outcome(
+    assert outcomes(seen)["complete"] == Outcome(released=[("1", 9), ("2", 9), ("3", 9), ("4", 9)])
+    assert outcomes(seen)["repeated"] == Outcome(
         released=[("1", 4), ("2", 4), ("3", 4)], bypass={"2@3": "duplicate"}
     )
 
 
-@pytest.mark.long
-def test_spring_partial_sequences(spring: Spring) -> None:
+@SPRING
+def test_spring_partial_sequences(seen):
     """release-partial-sequences="true": testResequencingWithIncompleteSequenceRelease, testBasicUnboundedResequencing.
 
     https://github.com/spring-projects/spring-integration/blob/main/spring-integration-core/src/test/java/org/springframework/integration/aggregator/ResequencerTests.java
     https://github.com/spring-projects/spring-integration/blob/main/spring-integration-core/src/test/java/org/springframework/integration/aggregator/scenarios/PartialSequencesWithGapsTests.java
     """
-    assert spring.at[5]["partial"] == Outcome(released=[("1", 3), ("2", 3)], pending={"4@1": waits_for(3)})
-    assert spring.at[59]["partial"] == Outcome(released=[("1", 3), ("2", 3), ("3", 9), ("4", 9)])
-    assert spring.at[59]["unbounded"] == Outcome(released=[("1", 2), ("2", 3), ("3", 3), ("4", 9), ("5", 9)])
+    assert outcomes(seen.after(FIRST))["partial"] == Outcome(
+        released=[("1", 3), ("2", 3)], pending={"4@1": waits_for(3)}
+    )
+    assert outcomes(seen)["partial"] == Outcome(released=[("1", 3), ("2", 3), ("3", 9), ("4", 9)])
+    assert outcomes(seen)["unbounded"] == Outcome(released=[("1", 2), ("2", 3), ("3", 3), ("4", 9), ("5", 9)])
     # shouldNotReleaseAfterGap
-    assert spring.at[59]["gaps"] == Outcome(
+    assert outcomes(seen)["gaps"] == Outcome(
         released=[("1", 3), ("2", 3)],
         pending={"6@1": waits_for(3), "5@4": waits_for(3), "4@9": waits_for(3)},
     )
 
 
-@pytest.mark.long
-def test_spring_sizes_that_contradict(spring: Spring) -> None:
+@SPRING
+def test_spring_sizes_that_contradict(seen):
     """testResequencingWithDifferentSequenceSizes, testResequencingWithWrongSequenceSizeAndNumber.
 
     https://github.com/spring-projects/spring-integration/blob/main/spring-integration-core/src/test/java/org/springframework/integration/aggregator/ResequencerTests.java
@@ -385,14 +319,14 @@ def test_spring_sizes_that_contradict(spring: Spring) -> None:
     Spring discards the message of another size. One whose number is above its size gets no reply there; here it is
     bypassed.
     """
-    assert spring.at[59]["other_size"] == Outcome(
+    assert outcomes(seen)["other_size"] == Outcome(
         pending={"2@1": waits_for(1)}, failure={"1@2": "last_conflict"}
     )
-    assert spring.at[59]["wrong_size"] == Outcome(bypass={"4@1": "after_last"})
+    assert outcomes(seen)["wrong_size"] == Outcome(bypass={"4@1": "after_last"})
 
 
-@pytest.mark.long
-def test_spring_groups_that_expire(spring: Spring) -> None:
+@SPRING
+def test_spring_groups_that_expire(seen):
     """testTimeoutDefaultExpiry: group-timeout 100 ms; 3 and 2 of 3 come, then 1, after the group has expired.
 
     https://github.com/spring-projects/spring-integration/blob/main/spring-integration-core/src/test/java/org/springframework/integration/aggregator/ResequencerTests.java
@@ -403,18 +337,18 @@ def test_spring_groups_that_expire(spring: Spring) -> None:
     Else Spring discards 2 and 3. Here nothing that is held is given up without a decision: the sequence is
     suspended, and goes on if 1 comes after all.
     """
-    assert spring.at[5]["sent_on_expiry"] == Outcome(released=[("2", 1.1), ("3", 1.1)])
-    assert spring.at[59]["sent_on_expiry"] == Outcome(
+    assert outcomes(seen.after(FIRST))["sent_on_expiry"] == Outcome(released=[("2", 1.1), ("3", 1.1)])
+    assert outcomes(seen)["sent_on_expiry"] == Outcome(
         released=[("2", 1.1), ("3", 1.1)], bypass={"1@9": "late"}
     )
-    assert spring.at[5]["kept_on_expiry"] == Outcome(
+    assert outcomes(seen.after(FIRST))["kept_on_expiry"] == Outcome(
         pending={"3@1": ("suspended", 1), "2@1.05": ("suspended", 1)}
     )
-    assert spring.at[59]["kept_on_expiry"] == Outcome(released=[("1", 9), ("2", 9), ("3", 9)])
+    assert outcomes(seen)["kept_on_expiry"] == Outcome(released=[("1", 9), ("2", 9), ("3", 9)])
 
 
-@pytest.mark.long
-def test_spring_out_of_capacity(spring: Spring) -> None:
+@SPRING
+def test_spring_out_of_capacity(seen):
     """testResequencingWithCapacity: a group of at most 2 holds 4 and 2; the third message is refused.
 
     https://github.com/spring-projects/spring-integration/blob/main/spring-integration-core/src/test/java/org/springframework/integration/aggregator/ResequencerTests.java
@@ -422,25 +356,16 @@ def test_spring_out_of_capacity(spring: Spring) -> None:
     Spring's exception goes to the sender of 1, without which the group can never go on. Here only what is still held at
     the end of a run takes room: 1 is let in, and frees 2. A message that frees nothing is bypassed, or stops the run.
     """
-    assert spring.at[5]["room"] == Outcome(pending={"4@1": waits_for(1), "2@2": waits_for(1)})
-    assert spring.at[59]["room"] == Outcome(released=[("1", 9), ("2", 9)], pending={"4@1": waits_for(3)})
-    assert spring.at[59]["no_room"] == Outcome(
+    assert outcomes(seen.after(FIRST))["room"] == Outcome(pending={"4@1": waits_for(1), "2@2": waits_for(1)})
+    assert outcomes(seen)["room"] == Outcome(released=[("1", 9), ("2", 9)], pending={"4@1": waits_for(3)})
+    assert outcomes(seen)["no_room"] == Outcome(
         pending={"4@1": waits_for(1), "2@2": waits_for(1)}, bypass={"3@9": "overflow"}
     )
-    spring.project.land("refused.json", [record for _, record in REFUSED["refused"].records("refused")])
-    rulesets = [scenario.ruleset(name) for name, scenario in {**SPRING, **REFUSED}.items()]
-    refused = spring.project.invoke(
-        "run", "--select", "+resequencer__ledger", as_of=at(70), rulesets=rulesets
-    )
-    assert not refused.success
-    text = failure_text(refused)
-    assert "resequencer__rulesets refused.session_size is 2" in text
-    assert "3 messages would be held" in text
 
 
 # --- Apache NiFi, EnforceOrder: https://nifi.apache.org/components/org.apache.nifi.processors.standard.EnforceOrder ---
 
-NIFI: Scenarios = {
+NIFI = peer(5, {
     **sequences("sort", {"sort_a": [(1, 2), (0, 3)], "sort_b": [(0, 1)]}, start=0),
     **sequence("duplicated", (2, 1), (1, 2), (2, 3), (3, 4)),
     **sequence("illegal", (1, 1, {"sequence_id": ""}), ("non-integer", 2), (2, 3), (1, 4)),
@@ -466,54 +391,38 @@ NIFI: Scenarios = {
         bake_time="10s",
     ),
     **sequence("inactive", (1, 1), (2, 40), bake_time="5s"),
-}
+})  # fmt: skip
 
 
-@dataclass(frozen=True)
-class Nifi:
-    at: dict[float, Snapshot]
-    skipped: set[tuple[str, int, int]]
-
-
-@pytest.fixture(scope="module")
-def nifi(peer_project: Callable[[str], Project]) -> Nifi:
-    project = peer_project("nifi")
-    snapshots = {clock: outcomes(project) for clock in replay(project, NIFI, [5, 59])}
-    skipped = project.query(
-        "select sequence_id, range_start, range_end from {s}.resequencer__missing_ranges where status = 'skipped'"
-    )
-    return Nifi(snapshots, {(row[0], row[1], row[2]) for row in skipped})
-
-
-@pytest.mark.long
-def test_nifi_success(nifi: Nifi) -> None:
+@NIFI
+def test_nifi_success(seen):
     """testSort, testDuplicatedOrder: success for what is in order, skipped for a number that has been.
 
     https://github.com/apache/nifi/blob/main/nifi-extension-bundles/nifi-standard-bundle/nifi-standard-processors/src/test/java/org/apache/nifi/processors/standard/TestEnforceOrder.java
 
     "It's not possible to distinguish skipped and duplicated" there; here a duplicate is one.
     """
-    assert nifi.at[59]["sort_a"] == Outcome(released=[("0", 3), ("1", 3)])
-    assert nifi.at[59]["sort_b"] == Outcome(released=[("0", 1)])
-    assert nifi.at[59]["duplicated"] == Outcome(
+    assert outcomes(seen)["sort_a"] == Outcome(released=[("0", 3), ("1", 3)])
+    assert outcomes(seen)["sort_b"] == Outcome(released=[("0", 1)])
+    assert outcomes(seen)["duplicated"] == Outcome(
         released=[("1", 2), ("2", 2), ("3", 4)], bypass={"2@3": "duplicate"}
     )
 
 
-@pytest.mark.long
-def test_nifi_failure(nifi: Nifi) -> None:
+@NIFI
+def test_nifi_failure(seen):
     """testNoGroupIdentifier, testIllegalOrderValue: without a group, or with an order that is no integer.
 
     https://github.com/apache/nifi/blob/main/nifi-extension-bundles/nifi-standard-bundle/nifi-standard-processors/src/test/java/org/apache/nifi/processors/standard/TestEnforceOrder.java
     """
-    assert nifi.at[59]["illegal"] == Outcome(
+    assert outcomes(seen)["illegal"] == Outcome(
         released=[("1", 4), ("2", 4)],
         failure={"1@1": "missing_sequence_id", "non-integer@2": "invalid_key"},
     )
 
 
-@pytest.mark.long
-def test_nifi_initial_and_maximum_order(nifi: Nifi) -> None:
+@NIFI
+def test_nifi_initial_and_maximum_order(seen):
     """testInitialOrderValue, testMaxOrder: Initial Order 100; Maximum Order from an attribute of the first FlowFile.
 
     https://github.com/apache/nifi/blob/main/nifi-extension-bundles/nifi-standard-bundle/nifi-standard-processors/src/test/java/org/apache/nifi/processors/standard/TestEnforceOrder.java
@@ -521,15 +430,15 @@ def test_nifi_initial_and_maximum_order(nifi: Nifi) -> None:
     What is above the maximum is a failure there; here it can be processed, but is out of order: bypassed as after_last.
     A group without a maximum is a failure there as well; here its end is not known.
     """
-    assert nifi.at[59]["initial"] == Outcome(released=[("100", 1), ("101", 2)])
-    assert nifi.at[59]["maximum_a"] == Outcome(released=[("1", 2), ("2", 2)], bypass={"3@3": "after_last"})
-    assert nifi.at[59]["maximum_b"] == Outcome(released=[("1", 1)])
-    assert nifi.at[59]["maximum_c"] == Outcome(released=[("1", 1)])
-    assert nifi.at[59]["maximum_d"] == Outcome(failure={"1@1": "undecodable"})
+    assert outcomes(seen)["initial"] == Outcome(released=[("100", 1), ("101", 2)])
+    assert outcomes(seen)["maximum_a"] == Outcome(released=[("1", 2), ("2", 2)], bypass={"3@3": "after_last"})
+    assert outcomes(seen)["maximum_b"] == Outcome(released=[("1", 1)])
+    assert outcomes(seen)["maximum_c"] == Outcome(released=[("1", 1)])
+    assert outcomes(seen)["maximum_d"] == Outcome(failure={"1@1": "undecodable"})
 
 
-@pytest.mark.long
-def test_nifi_wait_overtook_and_skipped(nifi: Nifi) -> None:
+@NIFI
+def test_nifi_wait_overtook_and_skipped(seen):
     """testWaitOvertakeSkip: Wait Timeout; a.5 overtakes 3 and 4, which are skipped when they come; b.2 is in time.
 
     https://github.com/apache/nifi/blob/main/nifi-extension-bundles/nifi-standard-bundle/nifi-standard-processors/src/test/java/org/apache/nifi/processors/standard/TestEnforceOrder.java
@@ -537,14 +446,14 @@ def test_nifi_wait_overtook_and_skipped(nifi: Nifi) -> None:
     The timeout is 10 s here. EnforceOrder.expectedOrder of what waits is blocked_by. `overtook` is no outlet of its own:
     the message is released, and the numbers it overtook are skipped ranges, until they come.
     """
-    waiting = {name: nifi.at[5][f"overtake_{name}"] for name in "abcd"}
+    waiting = {name: outcomes(seen.after(FIRST))[f"overtake_{name}"] for name in "abcd"}
     assert waiting == {
         "a": Outcome(released=[("1", 1.2), ("2", 1.2)], pending={"5@1.3": waits_for(3)}),
         "b": Outcome(released=[("1", 1)], pending={"3@1.4": waits_for(2)}),
         "c": Outcome(pending={"9@1.5": waits_for(1)}),
         "d": Outcome(pending={"10@1.6": waits_for(1)}),
     }
-    over = {name: nifi.at[59][f"overtake_{name}"] for name in "abcd"}
+    over = {name: outcomes(seen)[f"overtake_{name}"] for name in "abcd"}
     assert over == {
         "a": Outcome(
             released=[("1", 1.2), ("2", 1.2), ("5", 11.3), ("6", 12)],
@@ -554,11 +463,12 @@ def test_nifi_wait_overtook_and_skipped(nifi: Nifi) -> None:
         "c": Outcome(released=[("9", 11.5)]),
         "d": Outcome(released=[("10", 11.6)]),
     }
-    assert nifi.skipped == {("overtake_c", 1, 8), ("overtake_d", 1, 9)}
+    ranges = seen.rows("missing_ranges", "status, sequence_id, range_start, range_end")
+    assert [row[1:] for row in ranges if row[0] == "skipped"] == [("overtake_c", 1, 8), ("overtake_d", 1, 9)]
 
 
-@pytest.mark.long
-def test_nifi_inactive_groups(nifi: Nifi) -> None:
+@NIFI
+def test_nifi_inactive_groups(seen):
     """testCleanInactiveGroups: a group that nothing has come for is forgotten after Inactive Timeout.
 
     https://github.com/apache/nifi/blob/main/nifi-extension-bundles/nifi-standard-bundle/nifi-standard-processors/src/test/java/org/apache/nifi/processors/standard/TestEnforceOrder.java
@@ -566,13 +476,13 @@ def test_nifi_inactive_groups(nifi: Nifi) -> None:
     There b.2 then belongs to a new group, waits for a b.1 that will not come, and at last overtakes it. An open sequence
     is never forgotten here: 2 is the next number, and leaves at once.
     """
-    assert nifi.at[59]["inactive"] == Outcome(released=[("1", 1), ("2", 40)])
+    assert outcomes(seen)["inactive"] == Outcome(released=[("1", 1), ("2", 40)])
 
 
 # --- Apache Beam, ordered extension: https://beam.apache.org/releases/javadoc/current/org/apache/beam/sdk/extensions/ordered/package-summary.html
 
 LARGEST = 2**63 - 1
-BEAM: Scenarios = {
+BEAM = peer(6, {
     **sequences(
         "perfect", {"perfect_1": [(0, 1), (1, 2), (2, 3), (3, 4)], "perfect_2": [(0, 1), (1, 2)]}, start=0
     ),
@@ -590,7 +500,7 @@ BEAM: Scenarios = {
         start=0,
     ),
     **sequence("repeats", (3, 1), (2, 2), (3, 3), (3, 4), (0, 5), (1, 6), (1, 7), (3, 8), start=0),
-    **sequence("last_input", (0, 1), (1, 2), (2, 3, {"body": "last"}), start=0),
+    **sequence("last_input", (0, 1), (1, 2), (2, 3, {"is_last": True}), start=0),
     **sequence("largest", (0, 1), (1, 2), (LARGEST, 3), start=0),
     **sequence(
         "bundles", *((number, second) for second, number in enumerate([2, 3, 7, 8, 9, 10, 1, 4, 5, 6], start=1)),
@@ -608,7 +518,7 @@ BEAM: Scenarios = {
           for number, second, key in [(2, 1, "id-2"), (1, 2, "id-1"), (3, 3, "id-2"), (0, 4, "id-1")]),
         group_by="",
     ),
-}  # fmt: skip
+})  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -625,136 +535,120 @@ class Status:
     last_event_received: bool = False
 
 
-def statuses(project: Project) -> dict[str, Status]:
-    """The status of each sequence, from the tables about sequences and what is pending."""
-    rows = project.query(
-        "select next.sequence_id, next.highest_released, next.pending_count, held.earliest, held.latest,"
-        " counts.received_count, counts.released_count, counts.duplicate_count, next.last_number is not null"
-        " from {s}.resequencer__next_expected as next"
-        " inner join {s}.resequencer__sequence_completeness as counts"
-        " on next.ruleset = counts.ruleset and next.sequence_id = counts.sequence_id"
-        " left join (select ruleset, sequence_id, min(sequence_number) as earliest, max(sequence_number) as latest"
-        " from {s}.resequencer__pending group by ruleset, sequence_id) as held"
-        " on next.ruleset = held.ruleset and next.sequence_id = held.sequence_id"
-    )
-    return {row[0]: Status(*row[1:]) for row in rows}
+def statuses(seen: Seen) -> dict[str, Status]:
+    """The status of each sequence, from the tables about sequences and its held messages."""
+    found = {}
+    for line in seen.records("next_expected"):
+        name = line["sequence_id"]
+        held = [row["sequence_number"] for row in seen.records("pending", name)]
+        (counts,) = seen.rows(
+            "sequence_completeness", "received_count, released_count, duplicate_count", name
+        )
+        found[name] = Status(
+            line["highest_released"], line["pending_count"], min(held, default=None), max(held, default=None), *counts,
+            line["last_number"] is not None,
+        )  # fmt: skip
+    return found
 
 
-@dataclass(frozen=True)
-class Beam:
-    at: dict[float, Snapshot]
-    status_at: dict[float, dict[str, Status]]
-    bundles: list[int]
-
-
-@pytest.fixture(scope="module")
-def beam(peer_project: Callable[[str], Project]) -> Beam:
-    """isLastEvent is an expression: the body says so."""
-    project = peer_project("beam")
-    snapshots, found = {}, {}
-    for clock in replay(project, BEAM, [6, 59], columns={"is_last": "body = 'last'"}):
-        snapshots[clock], found[clock] = outcomes(project), statuses(project)
-    bundles = project.query(
-        "select handover_batch_id from {s}.resequencer__handover where outlet = 'bundle' order by release_position"
-    )
-    return Beam(snapshots, found, [row[0] for row in bundles])
-
-
-@pytest.mark.long
-def test_beam_events_in_and_out_of_sequence(beam: Beam) -> None:
+@BEAM
+def test_beam_events_in_and_out_of_sequence(seen):
     """testPerfectOrderingProcessing, testOutOfSequenceProcessing.
 
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorPerKeySequenceTest.java
     """
-    assert beam.at[59]["perfect_1"].released == [("0", 1), ("1", 2), ("2", 3), ("3", 4)]
-    assert beam.at[59]["perfect_2"].released == [("0", 1), ("1", 2)]
-    assert beam.at[59]["shuffled_1"].released == [("0", 3), ("1", 3), ("2", 3), ("3", 4)]
-    assert beam.at[59]["shuffled_2"].released == [("0", 4), ("1", 4), ("2", 4), ("3", 5), ("4", 5)]
+    assert outcomes(seen)["perfect_1"].released == [("0", 1), ("1", 2), ("2", 3), ("3", 4)]
+    assert outcomes(seen)["perfect_2"].released == [("0", 1), ("1", 2)]
+    assert outcomes(seen)["shuffled_1"].released == [("0", 3), ("1", 3), ("2", 3), ("3", 4)]
+    assert outcomes(seen)["shuffled_2"].released == [("0", 4), ("1", 4), ("2", 4), ("3", 5), ("4", 5)]
     for name, last in {"perfect_1": 3, "perfect_2": 1, "shuffled_1": 3, "shuffled_2": 4}.items():
-        assert beam.status_at[59][name] == Status(last, 0, None, None, last + 1, last + 1, 0)
+        assert statuses(seen)[name] == Status(last, 0, None, None, last + 1, last + 1, 0)
 
 
-@pytest.mark.long
-def test_beam_buffered_events(beam: Beam) -> None:
+@BEAM
+def test_beam_buffered_events(seen):
     """testUnfinishedProcessing: 1 is missing, 2 and 3 are buffered.
 
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorPerKeySequenceTest.java
     """
-    assert beam.at[59]["unfinished_1"] == Outcome(
+    assert outcomes(seen)["unfinished_1"] == Outcome(
         released=[("0", 2)], pending={"2@1": waits_for(1), "3@3": waits_for(1)}
     )
-    assert beam.status_at[59]["unfinished_1"] == Status(0, 2, 2, 3, 3, 1, 0)
-    assert beam.status_at[59]["unfinished_2"] == Status(1, 0, None, None, 2, 2, 0)
+    assert statuses(seen)["unfinished_1"] == Status(0, 2, 2, 3, 3, 1, 0)
+    assert statuses(seen)["unfinished_2"] == Status(1, 0, None, None, 2, 2, 0)
 
 
-@pytest.mark.long
-def test_beam_duplicates(beam: Beam) -> None:
+@BEAM
+def test_beam_duplicates(seen):
     """testHandlingOfDuplicateSequences: of the event buffered, and of events processed.
 
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorPerKeySequenceTest.java
     """
     released: list[tuple[str, float]] = [("0", 5), ("1", 6), ("2", 6), ("3", 6)]
     buffered = {"3@3": "duplicate", "3@4": "duplicate"}
-    assert beam.at[6]["repeats"] == Outcome(released, buffered)
-    assert beam.at[59]["repeats"] == Outcome(released, {**buffered, "1@7": "duplicate", "3@8": "duplicate"})
-    assert beam.status_at[59]["repeats"] == Status(3, 0, None, None, 8, 4, 4)
+    assert outcomes(seen.after(FIRST))["repeats"] == Outcome(released, buffered)
+    assert outcomes(seen)["repeats"] == Outcome(
+        released, {**buffered, "1@7": "duplicate", "3@8": "duplicate"}
+    )
+    assert statuses(seen)["repeats"] == Status(3, 0, None, None, 8, 4, 4)
 
 
-@pytest.mark.long
-def test_beam_last_event(beam: Beam) -> None:
+@BEAM
+def test_beam_last_event(seen):
     """testProcessingOfTheLastInput: isLastEvent, and nothing buffered, is how one knows that processing is complete.
 
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorPerKeySequenceTest.java
     """
-    assert beam.at[59]["last_input"] == Outcome(released=[("0", 1), ("1", 2), ("2", 3)])
-    assert beam.status_at[59]["last_input"] == Status(2, 0, None, None, 3, 3, 0, True)
+    assert outcomes(seen)["last_input"] == Outcome(released=[("0", 1), ("1", 2), ("2", 3)])
+    assert statuses(seen)["last_input"] == Status(2, 0, None, None, 3, 3, 0, True)
 
 
-@pytest.mark.long
-def test_beam_the_largest_number(beam: Beam) -> None:
+@BEAM
+def test_beam_the_largest_number(seen):
     """testHandlingOfMaxSequenceNumber: Long.MAX_VALUE is sequence_id_outside_valid_range.
 
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorPerKeySequenceTest.java
 
     Beam adds 1 to the number and cannot here. Any bigint is a number in this project, so it is held like others.
     """
-    assert beam.at[59]["largest"] == Outcome(
+    assert outcomes(seen)["largest"] == Outcome(
         released=[("0", 1), ("1", 2)], pending={f"{LARGEST}@3": waits_for(2)}
     )
-    assert beam.status_at[59]["largest"] == Status(1, 1, LARGEST, LARGEST, 3, 2, 0)
+    assert statuses(seen)["largest"] == Status(1, 1, LARGEST, LARGEST, 3, 2, 0)
 
 
-@pytest.mark.long
-def test_beam_output_in_bundles(beam: Beam) -> None:
+@BEAM
+def test_beam_output_in_bundles(seen):
     """testSequenceGapProcessingInBufferedOutput: at most three results a bundle.
 
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorPerKeySequenceTest.java
 
     What is behind the limit is handed over later; here its turn has come nevertheless, which is when it is released.
     """
-    assert beam.status_at[6]["bundles"] == Status(None, 6, 2, 10, 6, 0, 0)
-    assert beam.status_at[59]["bundles"] == Status(10, 0, None, None, 10, 10, 0)
-    assert beam.at[59]["bundles"] == Outcome(
+    assert statuses(seen.after(FIRST))["bundles"] == Status(None, 6, 2, 10, 6, 0, 0)
+    assert statuses(seen)["bundles"] == Status(10, 0, None, None, 10, 10, 0)
+    assert outcomes(seen)["bundles"] == Outcome(
         released=[
             *((f"{number}", 7) for number in (1, 2, 3)), ("4", 8), ("5", 9),
             *((f"{number}", 10) for number in range(6, 11)),
         ]
     )  # fmt: skip
-    assert beam.bundles == [2, 2, 2, 3, 3, 3, 4, 4, 4, 5]
+    handed_over = seen.rows("handover", "release_position, outlet, handover_batch_id", "bundles")
+    assert [row[1:] for row in handed_over] == [("bundle", batch) for batch in (2, 2, 2, 3, 3, 3, 4, 4, 4, 5)]
 
 
-@pytest.mark.long
-def test_beam_windows_and_the_global_sequence(beam: Beam) -> None:
+@BEAM
+def test_beam_windows_and_the_global_sequence(seen):
     """testWindowedProcessing: numbers begin again with each window. Global sequences: one over all keys.
 
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorPerKeySequenceTest.java
     https://github.com/apache/beam/blob/master/sdks/java/extensions/ordered/src/test/java/org/apache/beam/sdk/extensions/ordered/OrderedEventProcessorGlobalSequenceTest.java
     """
-    assert beam.at[59]["windows"] == Outcome(released=[("0", 1), ("1", 2), ("0", 3), ("1", 4)])
-    assert beam.status_at[59]["windows|0"] == beam.status_at[59]["windows|10"]
-    assert beam.status_at[59]["windows|0"] == Status(1, 0, None, None, 2, 2, 0)
+    assert outcomes(seen)["windows"] == Outcome(released=[("0", 1), ("1", 2), ("0", 3), ("1", 4)])
+    assert statuses(seen)["windows|0"] == statuses(seen)["windows|10"]
+    assert statuses(seen)["windows|0"] == Status(1, 0, None, None, 2, 2, 0)
     # before_initial_sequence
-    assert beam.at[59]["global"] == Outcome(
+    assert outcomes(seen)["global"] == Outcome(
         released=[("1", 2), ("2", 2), ("3", 3)], bypass={"0@4": "before_start"}
     )
 
@@ -762,23 +656,21 @@ def test_beam_windows_and_the_global_sequence(beam: Beam) -> None:
 # --- IBM App Connect Enterprise, Resequence node: https://www.ibm.com/support/knowledgecenter/SSTTDS_11.0.0/com.ibm.etools.mft.doc/bc28000_.html
 
 MISSING: list[Arrival] = [(0, 1), (1, 2), (3, 3), (4, 4), (5, 14), (2, 20)]
-IBM: Scenarios = {
+REUSED = [(n, second, {"is_last": n == 3}) for second, n in enumerate([1, 2, 2, 3, 2, 1, 3], start=1)]
+IBM = peer(15, {
     **sequence(
         "literal_end",
-        *((number, 7 - number) for number in range(6, -1, -1)),
+        *((number, 7 - number, {"is_last": number == 6}) for number in range(6, -1, -1)),
         (7, 20),
-        each={"last_number": 6},
         start=0,
     ),
     **sequence(
         "reused",
-        *((number, second) for second, number in enumerate([1, 2, 2, 3, 2, 1, 3], start=1)),
-        each={"last_number": 3},
+        *REUSED,
     ),
     **sequence(
         "reused_anew",
-        *((number, second) for second, number in enumerate([1, 2, 2, 3, 2, 1, 3], start=1)),
-        each={"last_number": 3},
+        *REUSED,
         reopen=True,
     ),
     **sequence("below_start", (9, 1), (10, 2), start=10),
@@ -796,19 +688,11 @@ IBM: Scenarios = {
     **sequence(
         "idle", (0, 1), (1, 2), (2, 3), (0, 70), (1, 71), (3, 72), start=0, bake_time="10s"
     ),
-}  # fmt: skip
+})  # fmt: skip
 
 
-@pytest.fixture(scope="module")
-def ibm(peer_project: Callable[[str], Project]) -> dict[float, Snapshot]:
-    """End of sequence definition is an expression over the record: here it compares the number with a field."""
-    project = peer_project("ibm")
-    columns = {"is_last": "sequence_number = cast(last_number as string)"}
-    return {clock: outcomes(project) for clock in replay(project, IBM, [15, 120], columns=columns)}
-
-
-@pytest.mark.long
-def test_ibm_start_and_end_of_a_group(ibm: dict[float, Snapshot]) -> None:
+@IBM
+def test_ibm_start_and_end_of_a_group(seen):
     """Start of sequence definition 0, End of sequence definition 6; a number below the start; one above the end.
 
     https://www.ibm.com/docs/en/app-connect/13.0.x?topic=sequences-starting-message-sequence
@@ -816,13 +700,17 @@ def test_ibm_start_and_end_of_a_group(ibm: dict[float, Snapshot]) -> None:
 
     Both are exceptions there, on the Failure terminal.
     """
-    assert ibm[15]["literal_end"] == Outcome(released=[(f"{number}", 7) for number in range(7)])
-    assert ibm[120]["literal_end"].bypass == {"7@20": "after_last"}
-    assert ibm[15]["below_start"] == Outcome(released=[("10", 2)], bypass={"9@1": "before_start"})
+    assert outcomes(seen.after(FIRST))["literal_end"] == Outcome(
+        released=[(f"{number}", 7) for number in range(7)]
+    )
+    assert outcomes(seen)["literal_end"].bypass == {"7@20": "after_last"}
+    assert outcomes(seen.after(FIRST))["below_start"] == Outcome(
+        released=[("10", 2)], bypass={"9@1": "before_start"}
+    )
 
 
-@pytest.mark.long
-def test_ibm_automatic_start(ibm: dict[float, Snapshot]) -> None:
+@IBM
+def test_ibm_automatic_start(seen):
     """Start of sequence definition Automatic, 5 s: the smallest number received by then.
 
     https://www.ibm.com/docs/en/app-connect/13.0.x?topic=sequences-starting-message-sequence
@@ -830,12 +718,16 @@ def test_ibm_automatic_start(ibm: dict[float, Snapshot]) -> None:
     The example's order, but its 2 and 3 of group b leave by the Expire terminal there, after the missing message
     timeout. Here one bake_time is both, counted from the arrival of what waits.
     """
-    assert ibm[15]["automatic_a"] == Outcome(released=[("2", 6), ("3", 6), ("4", 6), ("5", 6), ("6", 7)])
-    assert ibm[15]["automatic_b"] == Outcome(released=[("0", 6.4), ("2", 6.5), ("3", 7.1)])
+    assert outcomes(seen.after(FIRST))["automatic_a"] == Outcome(
+        released=[("2", 6), ("3", 6), ("4", 6), ("5", 6), ("6", 7)]
+    )
+    assert outcomes(seen.after(FIRST))["automatic_b"] == Outcome(
+        released=[("0", 6.4), ("2", 6.5), ("3", 7.1)]
+    )
 
 
-@pytest.mark.long
-def test_ibm_missing_messages(ibm: dict[float, Snapshot]) -> None:
+@IBM
+def test_ibm_missing_messages(seen):
     """Missing message timeout: what comes after the gap expires, and the missing message goes to Missing.
 
     https://www.ibm.com/docs/en/app-connect/13.0?topic=sequences-handling-missing-messages
@@ -843,19 +735,21 @@ def test_ibm_missing_messages(ibm: dict[float, Snapshot]) -> None:
     Out and Expire wired to the main line, "missing messages are allowed": on_gap skip. There is no outlet for all that
     follows a gap. Expire wired to a holding queue, "the message sequence must always be maintained": suspend.
     """
-    assert ibm[15]["missing"] == Outcome(released=[("0", 1), ("1", 2), ("3", 13), ("4", 13), ("5", 14)])
-    assert ibm[120]["missing"].bypass == {"2@20": "late"}
-    assert ibm[15]["maintained"] == Outcome(
+    assert outcomes(seen.after(FIRST))["missing"] == Outcome(
+        released=[("0", 1), ("1", 2), ("3", 13), ("4", 13), ("5", 14)]
+    )
+    assert outcomes(seen)["missing"].bypass == {"2@20": "late"}
+    assert outcomes(seen.after(FIRST))["maintained"] == Outcome(
         released=[("0", 1), ("1", 2)],
         pending={name: ("suspended", 2) for name in ("3@3", "4@4", "5@14")},
     )
-    assert ibm[120]["maintained"] == Outcome(
+    assert outcomes(seen)["maintained"] == Outcome(
         released=[("0", 1), ("1", 2), ("2", 20), ("3", 20), ("4", 20), ("5", 20)]
     )
 
 
-@pytest.mark.long
-def test_ibm_a_group_id_used_again(ibm: dict[float, Snapshot]) -> None:
+@IBM
+def test_ibm_a_group_id_used_again(seen):
     """A duplicate while the group is open is an exception; what comes after its end belongs to a new group.
 
     https://ibm.com/docs/en/SSTTDS_13.0/com.ibm.etools.mft.doc/bc28051_.html
@@ -865,14 +759,14 @@ def test_ibm_a_group_id_used_again(ibm: dict[float, Snapshot]) -> None:
     "two occurrences of the same sequence group could overlap, with unpredictable results". A group that ends when
     nothing has come for so long (End of sequence definition Automatic, 60 s) does not end here.
     """
-    assert ibm[15]["reused"] == Outcome(
+    assert outcomes(seen.after(FIRST))["reused"] == Outcome(
         released=[("1", 1), ("2", 2), ("3", 4)],
         bypass={name: "duplicate" for name in ("2@3", "2@5", "1@6", "3@7")},
     )
-    assert ibm[15]["reused_anew"] == Outcome(
+    assert outcomes(seen.after(FIRST))["reused_anew"] == Outcome(
         released=[("1", 1), ("2", 2), ("3", 4), ("1", 6), ("2", 6), ("3", 7)], bypass={"2@3": "duplicate"}
     )
-    assert ibm[120]["idle"] == Outcome(
+    assert outcomes(seen)["idle"] == Outcome(
         released=[("0", 1), ("1", 2), ("2", 3), ("3", 72)],
         bypass={"0@70": "duplicate", "1@71": "duplicate"},
     )

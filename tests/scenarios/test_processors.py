@@ -109,7 +109,7 @@ def add_versions(folder: Path, count: int) -> None:
 
 
 # Long for its many commits and two runs of dbt: a minute, or minutes on a busy machine.
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
     folder = tmp_path / "deliveries"
     folder.mkdir()
@@ -338,7 +338,7 @@ def wait_until(condition: Any, seconds: float) -> None:
         time.sleep(0.2)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 def test_a_processor_is_killed_and_another_takes_over(tmp_path: Path) -> None:
     with fight(tmp_path, 4, 4, seconds=HOUR, is_invented=True) as lake:
         # One after the other: of two that begin at once the faster may be through before the other has anything.
@@ -370,7 +370,7 @@ def test_a_processor_is_killed_and_another_takes_over(tmp_path: Path) -> None:
 # Long leases: every change of one is a commit, which takes seconds on a busy machine. The second form: one after
 # the other is killed and replaced, and one stands still for longer than its lease; its messages take so long that a
 # session outlasts a lease, and that there is work left for the last one.
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 @pytest.mark.parametrize(("sessions", "messages", "kills", "pause"), [(6, 12, 1, 0.15), (24, 60, 5, 0.8)])
 def test_processors_fight_over_sessions(
     tmp_path: Path, sessions: int, messages: int, kills: int, pause: float
@@ -379,7 +379,7 @@ def test_processors_fight_over_sessions(
         assert_survives(lake, sessions * messages, kills)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="servers")
 def test_four_processors_on_a_thousand_sessions_of_which_one_is_killed(tmp_path: Path) -> None:
     """What order costs them is row p of the benchmark."""
     with fight(tmp_path, 1_000, 3, seconds=90, pause=0.02, is_invented=True, sessions_each=100) as lake:

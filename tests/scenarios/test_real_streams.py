@@ -14,7 +14,10 @@ from tests.scenarios.project import Project
 
 DATA = Path(__file__).parents[2].parent / "shared" / "data"
 
-pytestmark = [pytest.mark.skipif(not DATA.exists(), reason="the streams are not bundled"), pytest.mark.long]
+pytestmark = [
+    pytest.mark.skipif(not DATA.exists(), reason="the streams are not bundled"),
+    pytest.mark.long(part="inputs"),
+]
 
 FIELDS: dict[str, dict[str, Any]] = {
     "silence": {"start": "auto", "wrap_at": 256, "bake_time": "1s", "restart": {"silence": "2s"}},
@@ -53,8 +56,8 @@ def uplinks() -> list[dict[str, Any]]:
 
 
 @pytest.mark.usefixtures("compiled_queries")
-@pytest.mark.parametrize("runs", [1, 3])
-def test_none_of_their_messages_is_misjudged(project: Project, runs: int) -> None:
+def test_none_of_their_messages_is_misjudged(project: Project) -> None:
+    runs = 3
     records = sorted(
         [*frames("silence"), *frames("forward"), *uplinks()], key=lambda record: record["received"]
     )

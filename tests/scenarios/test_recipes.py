@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 from tests.adapter.spark_home import connect_server
+from tests.oracle.examples import TIMES
 from tests.scenarios.hostile import LARGEST, broken, spoilt, spoilt_cells, with_ten_megabytes
 from tests.scenarios.project import Project
 from tests.scenarios.recipes import (
@@ -39,7 +40,10 @@ IN_CI = ("debezium-postgres", "edi-x12", "kafka", "mavlink")
     ("recipe", "size"),
     [
         *(pytest.param(one, "small", id=one.name) for one in RECIPES if one.name in IN_CI),
-        *(pytest.param(one, "large", id=f"{one.name}-large", marks=pytest.mark.long) for one in RECIPES),
+        *(
+            pytest.param(one, "large", id=f"{one.name}-large", marks=pytest.mark.long(part="inputs"))
+            for one in RECIPES
+        ),
     ],
 )
 def test_a_recipe_gives_what_its_page_says(project: Project, recipe: Recipe, size: str) -> None:
@@ -114,21 +118,22 @@ def insert_spoilt_rows(project: Project, recipe: Recipe, size: str) -> int:
     return len(project.query(f"select offset from {table} where offset >= 10000 and offset % 2 = 0"))
 
 
-@pytest.mark.long
-def test_every_recipe_over_spark_connect(tmp_path: Path) -> None:
+@pytest.mark.long(part="servers")
+def test_recipes_over_spark_connect(tmp_path: Path) -> None:
     """The same tests in a process of their own, as a process has one kind of Spark session."""
     with connect_server(tmp_path, memory="4g") as server:
         tests = f"{__file__}::test_a_recipe_gives_what_its_page_says"
+        chosen = "not long" if TIMES == 1 else "long"
         aside = f"{Path(__file__).with_name('test_set_aside.py')}::test_a_text_that_is_too_long_for_a_pattern"
         done = subprocess.run(
-            [sys.executable, "-m", "pytest", "-q", "-m", "long", aside, tests],
+            [sys.executable, "-m", "pytest", "-q", "-m", chosen, aside, tests],
             env=os.environ | {"RESEQUENCER_TEST_REMOTE": server.address},
         )
     assert done.returncode == 0
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.long(part="inputs")
+@pytest.mark.parametrize("seed", range(TIMES))
 @pytest.mark.parametrize("name", [recipe.name for recipe in RECIPES if recipe.format in ("json", "text")])
 def test_one_spoilt_record_in_the_first_run_changes_none_of_a_recipe(
     project: Project, name: str, seed: int
@@ -136,7 +141,7 @@ def test_one_spoilt_record_in_the_first_run_changes_none_of_a_recipe(
     (recipe,) = (recipe for recipe in RECIPES if recipe.name == name)
     prepare(project, recipe)
     only = project.schema
-    run(project, recipe)
+    project.run("--select", "+stg_resequencer__records", as_of=recipe.as_of)
     before = decoded(project)
 
     # The same landing place, and a new lake.
@@ -145,7 +150,7 @@ def test_one_spoilt_record_in_the_first_run_changes_none_of_a_recipe(
     variant = chance.choice(spoilt(chance.choice(records_of(recipe)[1])))
     path = project.landing / f"0-{next(iter(recipe.files))}"
     path.write_bytes(variant.encode("utf-8", "surrogatepass"))
-    run(project, recipe)
+    project.run("--select", "+stg_resequencer__records", as_of=recipe.as_of)
     assert not before - decoded(project), variant
 
 

@@ -96,7 +96,7 @@ def new_requests(
 def test_all_that_is_missing_is_asked_for_and_nothing_else(
     project: Project, call_macro: Callable[..., Any], most: int
 ) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     chance = random.Random(28)
     sequences = {f"s{number}": random_sequence(chance) for number in range(1500)}
     new = new_requests(call_macro, sequences, most)

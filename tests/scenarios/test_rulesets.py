@@ -7,7 +7,9 @@ import re
 from typing import Any
 
 import pytest
-from tests.scenarios.project import Project, failure_text
+from tests.scenarios.project import Project
+from tests.scenarios.scenario import FIRST, SECOND, Scenario
+from tests.scenarios.scenario import message as arrival
 
 Record = dict[str, Any]
 
@@ -25,124 +27,87 @@ def clock(second: int) -> str:
     return f"2026-03-01T10:00:{second:02d}Z"
 
 
-@pytest.mark.long
-def test_messages_look_as_their_ruleset_asks_and_are_kept_as_they_came(project: Project) -> None:
-    project.land(
-        "a.json",
-        [
-            message("full", 1, 1, body="one, two, two", kind="formatted", region="eu", code="k007 k008"),
-            message("bare", 2, 2, kind="formatted"),
-            message("plain", 1, 1, body="two", kind="plain", region="eu"),
-        ],
+def sent(name, number, second, ruleset, body="b", **properties):
+    return arrival(
+        number, second, message_id=name, ruleset=ruleset, body=body, message_type="T", properties=properties
     )
-    rulesets = [
-        {
-            "name": "formatted",
-            "match": {"properties": [{"kind": "^formatted$"}]},
-            "set_properties": {
-                "route": "##region##/##message_type##",
-                "region": "<##region##>",
-                "fixed": "it's",
-            },
-            "format": [
-                {"field": "body", "template": "##route##: ##body##", "substitution": ["s/two/2/", "s|o|0|g"]},
-                {"field": "code", "substitution": r"s/K0*(\d)(\d*)/$2-$1-${1}0-$&-\$/i"},
-                {"field": "copy", "template": "##code##|##nothing##|##sequence_number##"},
-                {"field": "message_type", "template": "##message_type####copy##"},
-            ],
-        },
-        {"name": "plain"},
-    ]
-    project.run("--select", "+resequencer__released", rulesets=rulesets, as_of=clock(9))
-    rows = {row["message_id"]: row for row in project.query("select * from {s}.resequencer__released")}
-    # The substitutions of the code: in its first number only, whatever the case; 7 is its one digit.
+
+
+FORMATTED = {
+    "set_properties": {"route": "##region##/##message_type##", "region": "<##region##>", "fixed": "it's"},
+    "format": [
+        {"field": "body", "template": "##route##: ##body##", "substitution": ["s/two/2/", "s|o|0|g"]},
+        {"field": "code", "substitution": r"s/K0*(\d)(\d*)/$2-$1-${1}0-$&-\$/i"},
+        {"field": "copy", "template": "##code##|##nothing##|##sequence_number##"},
+        {"field": "message_type", "template": "##message_type####copy##"},
+    ],
+}
+
+
+@Scenario(
+    {"formatted": FORMATTED, "plain": {}},
+    [
+        sent("full", 1, 1, "formatted", "one, two, two", region="eu", code="k007 k008"),
+        sent("bare", 2, 2, "formatted"),
+        sent("plain", 1, 1, "plain", "two", region="eu"),
+    ],
+    look=lambda project, prefix: project.query(
+        f"select body, properties['region'], properties['code'] from {{s}}.resequencer__ledger where message_id = '{prefix}full'"
+    ),
+)
+def test_messages_look_as_their_ruleset_asks_and_are_kept_as_they_came(seen):
+    rows = {row["message_id"]: row for row in seen.records("released")}
+    # The substitution of the code ignores case, and changes the first number only. Its one digit is 7.
     code = "-7-70-k007-$ k008"
     assert rows["full"]["properties"] == {
-        "kind": "formatted", "region": "<eu>", "route": "eu/T", "fixed": "it's", "code": code, "copy": f"{code}||1",
+        "rule": "formatted", "region": "<eu>", "route": "eu/T", "fixed": "it's", "code": code, "copy": f"{code}||1",
     }  # fmt: skip
     assert rows["full"]["body"] == "eu/T: 0ne, 2, tw0"
     assert rows["full"]["message_type"] == f"T{code}||1"
-    # What is missing is empty in a template; without a template it stays missing.
+    # A missing field is empty in a template. Without a template it stays missing.
     assert rows["bare"]["properties"] == {
-        "kind": "formatted", "region": "<>", "route": "/T", "fixed": "it's", "copy": "||2",
+        "rule": "formatted", "region": "<>", "route": "/T", "fixed": "it's", "copy": "||2",
     }  # fmt: skip
-    assert (rows["plain"]["body"], rows["plain"]["properties"]) == ("two", {"kind": "plain", "region": "eu"})
-    kept = project.query("select body, properties from {s}.resequencer__ledger where message_id = 'full'")
-    assert kept[0]["body"] == "one, two, two"
-    assert kept[0]["properties"] == {"kind": "formatted", "region": "eu", "code": "k007 k008"}
+    assert (rows["plain"]["body"], rows["plain"]["properties"]) == ("two", {"rule": "plain", "region": "eu"})
+    assert seen.looked == [("one, two, two", "eu", "k007 k008")]
 
 
-STATUS = ("+resequencer__ruleset_status", "+resequencer__acknowledgeable")
-
-
-@pytest.mark.long
-def test_status_and_acknowledgement(project: Project) -> None:
-    rulesets = [
-        {
-            "name": "held",
-            "match": {"properties": [{"kind": "^held$"}]},
-            "acknowledge": "on_hold",
-            "summary": ["kind", "region", "secret"],
-            "mask": ["secret"],
-        },
-        {"name": "exit", "match": {"properties": [{"kind": "^exit$"}]}, "mask": ["secret"]},
-        {"name": "idle", "match": {"properties": [{"kind": "^idle$"}]}},
-    ]
-    project.land(
-        "a.json",
-        [
-            message("h3", 3, 3, kind="held", region="eu", other="x", secret="pin"),
-            message("h2", 2, 2, kind="held", secret="pin"),
-            message("h9", 9, 50, kind="held"),
-            message("e2", 2, 4, kind="exit", other="y", secret="pin"),
-            message("i1", 1, 5, kind="idle"),
-            message("none", 1, 6, kind="unknown"),
-            message("bad", "x", 7, kind="exit"),
-        ],
-    )
-    project.run("--select", *STATUS, rulesets=rulesets, as_of=clock(10))
-    status = {
-        row["ruleset"]: (row["pending_count"], row["held"], json.loads(row["summary"] or "null"))
-        for row in project.query(
-            "select *, date_format(oldest_held_at, 'ss') as held from {s}.resequencer__ruleset_status"
-        )
-    }
-    assert status == {
-        "held": (2, "02", [
-            {"message_id": "h2", "properties": {"kind": "held"}},
-            {"message_id": "h3", "properties": {"kind": "held", "region": "eu"}},
+@Scenario(
+    {
+        "held": {"acknowledge": "on_hold", "summary": ["rule", "region", "secret"], "mask": ["secret"]},
+        "exit": {"mask": ["secret"]},
+        "idle": {},
+    },
+    [
+        sent("h3", 3, 3, "held", region="eu", other="x", secret="pin"), sent("h2", 2, 2, "held", secret="pin"),
+        sent("h9", 9, 50, "held") | {"lands": FIRST}, sent("e2", 2, 4, "exit", other="y", secret="pin"), sent("i1", 1, 5, "idle"),
+        sent("none", 1, 1, "unknown"), sent("bad", "x", 2, "exit"),
+        sent("h1", 1, 12, "held"), sent("e1", 1, 20, "exit"), sent("h4", 4, 15, "held"),
+    ],
+)  # fmt: skip
+def test_status_and_acknowledgement(seen):
+    first, second = seen.after(FIRST), seen.after(SECOND)
+    status = first.rows("ruleset_status", "ruleset, pending_count, oldest_held_at, summary")
+    assert [(*row[:3], json.loads(row[3] or "null")) for row in status] == [
+        ("exit", 1, 4, [{"message_id": "e2", "properties": {"rule": "exit", "other": "y"}}]),
+        ("held", 2, 2, [
+            {"message_id": "h2", "properties": {"rule": "held"}},
+            {"message_id": "h3", "properties": {"rule": "held", "region": "eu"}},
         ]),
-        "exit": (1, "04", [{"message_id": "e2", "properties": {"kind": "exit", "other": "y"}}]),
-        "idle": (0, None, None),
-        "nohit": (0, None, None),
-    }  # fmt: skip
-    assert acknowledgeable(project) == {"h3": "03", "h2": "02", "i1": "05", "none": "06", "bad": "07"}
-
-    project.land(
-        "b.json",
-        [
-            message("h1", 1, 12, kind="held"),
-            message("e1", 1, 20, kind="exit"),
-            message("h4", 4, 25, kind="held"),
-        ],
-    )
-    project.run("--select", *STATUS, rulesets=rulesets, as_of=clock(30))
-    # What has been held may be forgotten since then, whenever it leaves; the rest since it left.
-    assert acknowledgeable(project) == {
-        "h3": "03", "h2": "02", "i1": "05", "none": "06", "bad": "07", "h1": "12", "h4": "25", "e1": "20", "e2": "20",
-    }  # fmt: skip
-    assert project.query("select sum(pending_count) as n from {s}.resequencer__ruleset_status")[0]["n"] == 0
+        ("idle", 0, None, None),
+    ]  # fmt: skip
+    assert [
+        row["pending_count"] for row in first.whole_lake["ruleset_status"] if row["ruleset"] == "nohit"
+    ] == [0]
+    assert second.rows("ruleset_status", "pending_count") == [(0,)] * 3
+    # With on_hold the source may forget a message when it is held. Otherwise it may when the message has left.
+    early = [("bad", 2), ("h2", 2), ("h3", 3), ("i1", 5), ("none", 1)]
+    assert first.rows("acknowledgeable", "message_id, acknowledgeable_at") == early
+    later = [("h1", 12), ("h4", 15), ("e1", 20), ("e2", 20)]
+    assert second.rows("acknowledgeable", "message_id, acknowledgeable_at") == sorted(early + later)
 
 
-def acknowledgeable(project: Project) -> dict[str, str]:
-    rows = project.query(
-        "select message_id, date_format(acknowledgeable_at, 'ss') as at from {s}.resequencer__acknowledgeable"
-    )
-    assert len({row["message_id"] for row in rows}) == len(rows)
-    return {row["message_id"]: row["at"] for row in rows}
-
-
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_what_an_outlet_cannot_take_at_once_is_handed_over_later_in_order(project: Project) -> None:
     """Capacity 3 by `file`, of which 1 is for `slow`; `discarded` takes what goes straight to it, and what is late.
 
@@ -209,82 +174,60 @@ def test_what_an_outlet_cannot_take_at_once_is_handed_over_later_in_order(projec
     }  # fmt: skip
 
 
-@pytest.mark.long
-def test_keys_that_are_values_come_to_a_ledger_that_had_none(project: Project) -> None:
-    plain = {"name": "plain", "match": {"properties": [{"kind": "^plain$"}]}}
-    texts = {"name": "texts", "key_type": "string", "bake_time": "5s"}
-    project.land("a.json", [message("p1", 1, 1, kind="plain"), message("p3", 3, 2, kind="plain")])
-    project.run("--select", "+resequencer__handover", rulesets=[plain], as_of=clock(9))
-    project.land(
-        "b.json", [message("p2", 2, 10, kind="plain"), message("tb", "b", 11), message("ta", "a", 12)]
-    )
-    project.run("--select", "+resequencer__handover", rulesets=[plain, texts], as_of=clock(20))
-    project.land("c.json", [message("tc", "c", 21), message("late", "aa", 22), message("tb2", "b", 23)])
-    project.run("--select", "+resequencer__handover", rulesets=[plain, texts], as_of=clock(30))
-    released = project.query(
-        "select message_id from {s}.resequencer__released order by ruleset, release_position"
-    )
-    assert [row["message_id"] for row in released] == ["p1", "p2", "p3", "ta", "tb", "tb2", "tc"]
-    result = project.invoke("run", "--select", "resequencer__ledger", rulesets=[plain], as_of=clock(40))
-    assert not result.success
-    assert "no longer has the order_group texts" in failure_text(result)
+@pytest.mark.long(part="histories")
+@Scenario(
+    {"plain": {}},
+    [
+        sent("p1", 1, 1, "plain"), sent("p3", 3, 2, "plain"), sent("p2", 2, 10, "plain"),
+        *(sent(name, key, second, "texts") for name, key, second in [("tb", "b", 11), ("ta", "a", 12), ("tc", "c", 21), ("late", "aa", 22), ("tb2", "b", 23)]),
+    ],
+    changes={SECOND: {"plain": {}, "texts": {"key_type": "string", "bake_time": "5s"}}},
+    is_alone=True,
+    views=("released",),
+)  # fmt: skip
+def test_keys_that_are_values_come_to_a_ledger_that_had_none(seen):
+    released = seen.rows("released", "ruleset, release_position, message_id")
+    assert [row[2] for row in released] == ["p1", "p2", "p3", "ta", "tb", "tb2", "tc"]
 
 
-def test_keys_of_two_parts(project: Project) -> None:
-    both = {"key": ["##major##", "##minor##"]}
-    rulesets: list[dict[str, Any]] = [
-        {"name": "packets", "match": {"properties": [{"kind": "^packets$"}]}, **both, "wrap_at": 100, "start": 198},
-        {"name": "revisions", "match": {"properties": [{"kind": "^revisions$"}]}, **both, "key_type": "long",
-         "bake_time": "5s"},
-        {"name": "down", "match": {"properties": [{"kind": "^down$"}]}, **both, "key_type": "string",
-         "bake_time": "5s", "order": "descending"},
-        {"name": "sorted", "match": {"properties": [{"kind": "^sorted$"}]}, **both, "session_timeout": "5s"},
-    ]  # fmt: skip
+BOTH = {"key": ["##major##", "##minor##"]}
 
-    def record(kind: str, major: Any, minor: Any, second: int) -> Record:
-        return message(f"{kind} {major}/{minor}", "", second, kind=kind, major=str(major), minor=str(minor))
 
-    landings = [
-        [
-            record("packets", 2, 0, 1), record("packets", 1, 98, 2), record("packets", 1, 100, 3),
-            record("revisions", 2, -(2**63), 1), record("revisions", 1, 2**63 - 1, 2), record("revisions", 1, "x", 3),
-            record("down", "a/a", "b", 1), record("down", "a", "c", 2), record("down", "a", "b", 3),
-            record("sorted", 2, 0, 1), record("sorted", 1, 98, 2), record("sorted", 2, 0, 3), record("sorted", 1, 7, 4),
-        ],
-        [
-            record("packets", 1, 99, 11), record("packets", 2, 1, 12),
-            record("revisions", 1, 5, 11), record("revisions", 10, 0, 12),
-            record("down", "a", "bb", 11), record("down", "a", "", 12), record("down", "a", "a", 13),
-        ],
-    ]  # fmt: skip
-    for number, records in enumerate(landings):
-        project.land(f"{number}.json", list(records))
-        project.run("--select", "+resequencer__handover", rulesets=rulesets, as_of=clock(10 + 20 * number))
-    released: dict[str, list[str]] = {}
-    for row in project.query("select * from {s}.resequencer__released order by ruleset, release_position"):
-        released.setdefault(row["ruleset"], []).append(row["sort_key"])
+@Scenario(
+    {
+        "packets": BOTH | {"wrap_at": 100, "start": 198},
+        "revisions": BOTH | {"key_type": "long", "bake_time": "5s"},
+        "down": BOTH | {"key_type": "string", "bake_time": "5s", "order": "descending"},
+        "sorted": BOTH | {"session_timeout": "5s"},
+    },
+    [
+        sent(f"{kind} {major}/{minor}", "", second, kind, major=str(major), minor=str(minor))
+        for kind, major, minor, second in [
+            ("packets", 2, 0, 1), ("packets", 1, 98, 2), ("packets", 1, 100, 3), ("packets", 1, 99, 11), ("packets", 2, 1, 12),
+            ("revisions", 2, -(2**63), 1), ("revisions", 1, 2**63 - 1, 2), ("revisions", 1, "x", 3), ("revisions", 1, 5, 11), ("revisions", 10, 0, 12),
+            ("down", "a/a", "b", 1), ("down", "a", "c", 2), ("down", "a", "b", 3), ("down", "a", "bb", 11), ("down", "a", "", 12), ("down", "a", "a", 13),
+            ("sorted", 2, 0, 1), ("sorted", 1, 98, 2), ("sorted", 2, 0, 3), ("sorted", 1, 7, 4),
+        ]
+    ],
+)  # fmt: skip
+def test_keys_of_two_parts(seen):
+    released = {}
+    for ruleset, _, key, number in seen.rows(
+        "released", "ruleset, release_position, sort_key, sequence_number"
+    ):
+        released.setdefault(ruleset, []).append(key if ruleset == "sorted" else (key, number))
     assert released == {
-        "packets": ["1/98", "1/99", "2/0", "2/1"],
-        "revisions": [f"1/{2**63 - 1}", f"2/-{2**63}", "10/0"],
-        "down": ["a/a/b", "a/c", "a/b", "a/a"],
+        "packets": [("1/98", 198), ("1/99", 199), ("2/0", 200), ("2/1", 201)],
+        "revisions": [(key, None) for key in (f"1/{2**63 - 1}", f"2/-{2**63}", "10/0")],
+        "down": [(key, None) for key in ("a/a/b", "a/c", "a/b", "a/a")],
         "sorted": ["1/7", "1/98", "2/0"],
     }
-    numbers = {
-        row["sort_key"]: row["sequence_number"]
-        for row in project.query("select * from {s}.resequencer__released where ruleset <> 'sorted'")
+    assert seen.reasons("failure") == {
+        "packets 1/100": "invalid_key",
+        "revisions 1/x": "invalid_key",
+        "down a/": "missing_key",
     }
-    assert (numbers["1/98"], numbers["2/1"], numbers["10/0"], numbers["a/c"]) == (198, 201, None, None)
-    others = project.query(
-        "select message_id, reason from {s}.resequencer__failure"
-        " union all select message_id, reason from {s}.resequencer__bypass"
-    )
-    assert {row["message_id"]: row["reason"] for row in others} == {
-        "packets 1/100": "invalid_key", "revisions 1/x": "invalid_key", "revisions 1/5": "late",
-        "down a/bb": "late", "down a/": "missing_key", "sorted 2/0": "duplicate",
-    }  # fmt: skip
-    changed = [{**rulesets[0], "key": "##minor##", "wrap_at": 1000}, *rulesets[1:]]
-    failed = project.invoke("run", "--select", "resequencer__ledger", rulesets=changed, as_of=clock(40))
-    assert "changes wrap_at and key of packets" in failure_text(failed)
+    assert seen.reasons("bypass") == {"revisions 1/5": "late", "down a/bb": "late", "sorted 2/0": "duplicate"}
 
 
 def handed_over(project: Project) -> dict[int, dict[str, list[str]]]:

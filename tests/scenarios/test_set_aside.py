@@ -43,7 +43,7 @@ def failures(project: Project) -> list[tuple[str, str]]:
     return [(row[0], row[1]) for row in rows]
 
 
-@pytest.mark.parametrize("goes_on", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.parametrize("goes_on", [False, pytest.param(True, marks=pytest.mark.long(part="inputs"))])
 def test_a_text_that_is_too_long_for_a_pattern(project: Project, goes_on: bool) -> None:
     on_exit = [{"field": "body", "substitution": f"s/{DEEP_PATTERN}/<$1>/"}]
     rulesets: list[dict[str, Any]] = [
@@ -81,7 +81,7 @@ def test_a_text_that_is_too_long_for_a_pattern(project: Project, goes_on: bool) 
     assert project.verdict_counts() == {"released": 7}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 @pytest.mark.parametrize(
     "settings",
     [{"as_of": "newest"}, {"subscriptions": [{"name": "all", "match": "all", "ordered": {}}]}],
@@ -108,7 +108,7 @@ def test_a_length_that_no_memory_holds(project: Project, settings: dict[str, Any
     assert "UNRESOLVED_COLUMN" in failure_text(typo)
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 @pytest.mark.parametrize("where", ["match", "pipeline", "key"])
 def test_a_text_that_is_too_long_for_a_subscription(project: Project, where: str) -> None:
     def set_pattern(pattern: str) -> None:
@@ -141,7 +141,7 @@ def test_a_text_that_is_too_long_for_a_subscription(project: Project, where: str
     assert project.verdict_counts() == {"released": 4}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 @pytest.mark.usefixtures("compiled_queries")
 def test_a_key_that_is_too_long_for_its_substitution(project: Project) -> None:
     substitution = "s/^(?:a|b)*([0-9]+)$/$1/"
@@ -151,9 +151,8 @@ def test_a_key_that_is_too_long_for_its_substitution(project: Project) -> None:
     assert project.verdict_counts() == {"released": 1, "failure/undecodable": 1}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_rows_of_a_table_that_share_their_cursor(project: Project) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     project.query("create database if not exists {s}")
     project.query(
         "create table {s}.source (load bigint, message_id string, sequence_id string, sequence_number int,"
@@ -176,7 +175,7 @@ def test_rows_of_a_table_that_share_their_cursor(project: Project) -> None:
     assert project.query("select * from {s}.resequencer__missed_rows") == []
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_too_many_end_the_run_and_the_next_goes_on_behind_them(project: Project) -> None:
     project.variables |= {"columns": PADDED, "max_undecodable": 1}
     bad = [message(f"bad-{n}", "other", n, width=TOO_WIDE) for n in range(3)]
@@ -193,7 +192,7 @@ def test_too_many_end_the_run_and_the_next_goes_on_behind_them(project: Project)
     assert project.verdict_counts() == {"released": 1, "failure/undecodable": 3}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_no_record_is_blamed_for_what_fails_without_any(project: Project) -> None:
     # What is random keeps Spark from leaving out records before it computes them: every half of them raises.
     project.variables["columns"] = {"body": "lpad(body, width + cast(rand() as int), '0')"}

@@ -870,49 +870,56 @@ def test_an_empty_setting_of_requests_is_the_default(call_macro: Callable[..., A
     assert of_default["wait_us"] == 30_000_000
 
 
-def test_attempts_have_an_outcome(project: Project) -> None:
-    project.land("a.json", [message(1, 0)])
-    project.run("--select", "+resequencer__ledger", as_of="2026-03-01T12:00:00Z")
-    project.query(
-        "create table {s}.attempts_made using delta as select 'm' as message_id, now() as sent_at, now() as at"
+BOTH_PARTS = {
+    "name": "parts",
+    "match": {"body": [["parts"]]},
+    "key": ["##major##", "##minor##"],
+    "wrap_at": 100,
+}
+WHOLE = {"name": "a", "hold": "whole_sequence", "heartbeat": "1s"}
+NOON = "2026-03-01T12:00:00Z"
+LEDGER = ("--select", "+resequencer__ledger")
+
+
+@pytest.mark.usefixtures("verdicts_only")
+def test_settings_that_do_not_fit_the_lake(project: Project) -> None:
+    project.variables |= {"rulesets": [BOTH_PARTS, WHOLE], "as_of": NOON}
+    project.land(
+        "a.json",
+        [message(2, 0), message(1, 0, "parts", body="parts", properties={"major": "0", "minor": "5"})],
     )
-    throughput = {"attempts": f"{project.schema}.attempts_made"}
-    result = project.invoke("run", "--select", "resequencer__ledger", advice=True, throughput=throughput)
-    assert not result.success
-    text = failure_text(result)
-    assert "resequencer__throughput.attempts cannot be read" in text
-    assert "outcome" in text
-    # Who has no advice built does not pay for it.
-    project.run("--select", "resequencer__ledger", as_of="2026-03-01T12:00:00Z", throughput=throughput)
-
-
-@pytest.mark.usefixtures("verdicts_only")
-def test_the_clock_never_goes_back(project: Project) -> None:
-    project.land("a.json", [message(1, 0)])
-    project.run(as_of="2026-03-01T12:00:00Z")
-    result = project.invoke("run", as_of="2026-03-01T11:59:59Z")
-    assert not result.success
-    assert "resequencer__as_of" in failure_text(result)
-    project.run(as_of="2026-03-01T12:00:00Z")
-
-
-@pytest.mark.usefixtures("verdicts_only")
-def test_a_ruleset_with_sequences_may_not_vanish(project: Project) -> None:
-    project.land("a.json", [message(2, 0)])
-    held = {"name": "a", "hold": "whole_sequence", "heartbeat": "1s"}
-    project.run(as_of="2026-03-01T12:00:00Z", rulesets=[held])
+    project.run(*LEDGER)
     project.land("b.json", [message(1, 0)])
-    others: list[dict[str, Any]] = [
-        {"name": "b"},
-        {"name": "a", "key_type": "long", "bake_time": "1s"},
-        {"name": "a"},
-    ]
-    for rulesets in ([other] for other in others):
-        result = project.invoke("run", as_of="2026-03-01T12:00:00Z", rulesets=rulesets)
-        assert not result.success
-        assert "full-refresh" in failure_text(result)
-    project.run("--full-refresh", as_of="2026-03-01T12:00:00Z", rulesets=[{"name": "b"}])
-    assert project.verdict_counts() == {"released": 2}
+    project.query(
+        "create table {s}.attempts using delta as select 'm' as message_id, now() as sent_at, now() as at"
+    )
+    throughput = {"attempts": f"{project.schema}.attempts"}
+    refused: list[tuple[dict[str, Any], list[str]]] = [
+        ({"as_of": "2026-03-01T11:59:59Z"}, ["resequencer__as_of"]),
+        ({"rulesets": [BOTH_PARTS, {"name": "b"}]}, ["no longer has the order_group a", "full-refresh"]),
+        ({"rulesets": [BOTH_PARTS, {"name": "a", "key_type": "long", "bake_time": "1s"}]}, ["full-refresh"]),
+        ({"rulesets": [BOTH_PARTS, {"name": "a"}]}, ["full-refresh"]),
+        ({"rulesets": [BOTH_PARTS | {"key": "##minor##", "wrap_at": 1000}, WHOLE]}, ["changes wrap_at and key of parts"]),
+        ({"advice": True, "throughput": throughput}, ["resequencer__throughput.attempts cannot be read", "outcome"]),
+    ]  # fmt: skip
+    for settings, told in refused:
+        text = project.refusal("--select", "resequencer__ledger", **settings)
+        assert all(words in text for words in told), text
+    # A rebuild may change the rulesets, at the same clock. Without advice nothing reads the attempts.
+    project.run("--full-refresh", rulesets=[{"name": "b"}], throughput=throughput)
+    assert project.verdict_counts() == {"released": 3}
+
+
+def test_no_room_may_stop_the_run(project: Project) -> None:
+    project.land("a.json", [message(number, 0) for number in (9, 5, 7)])
+    ruleset = {"name": "full", "session_size": 2, "on_overflow": "fail"}
+    text = project.refusal(*LEDGER, rulesets=[ruleset], as_of=NOON)
+    assert "resequencer__rulesets full.session_size is 2" in text
+    assert "3 messages would be held" in text
+    project.run(
+        "--select", "+resequencer__released", rulesets=[ruleset | {"on_overflow": "release"}], as_of=NOON
+    )
+    assert project.query("select sequence_number from {s}.resequencer__released") == [(5,)]
 
 
 DEFAULTS, FAILOVER = "resequencer__ruleset_defaults", "resequencer__failover"

@@ -1,14 +1,9 @@
-"""Sequences that expire and begin again: what is reported of them ends a silence, as what arrives does (DESIGN 3.3, 3.5)."""
-
-from __future__ import annotations
+"""Sequences that expire and begin again: an outcome or an action ends a silence, as a message does."""
 
 from typing import Any
 
-import pytest
-from tests.scenarios.project import Project
-from tests.scenarios.test_deliveries import acted, delivered, message, moment, outcome, report
+from tests.scenarios.scenario import Scenario, action, message, outcome
 
-__all__ = ["delivered"]
 SILENT: dict[str, Any] = {"expire_after": "20s", "reopen": True}
 FIELDS: dict[str, dict[str, Any]] = {
     "waits": {"delivery": "acknowledged"}, "quiet": {}, "tried": {"on_failure": "dead_letter", "max_attempts": 2},
@@ -16,10 +11,6 @@ FIELDS: dict[str, dict[str, Any]] = {
     "gaps": {"on_gap": "suspend", "bake_time": "5s"},
     "restarts": {"on_gap": "suspend", "bake_time": "5s", "restart": {"backward": 9}, "delivery": "acknowledged"},
 }  # fmt: skip
-RULESETS = [
-    {"name": name, "match": {"properties": [{"rule": f"^{name}$"}]}, **SILENT, **fields}
-    for name, fields in FIELDS.items()
-]
 # What happens: (second, ruleset, sequence, what, number).
 HAPPENS: list[tuple[int, str, str, str, int]] = [
     # 2 waits behind a failure that is not settled; its sequence is not silent meanwhile.
@@ -63,47 +54,31 @@ RELEASED = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("clocks", [(8, 40, 100), pytest.param((100,), marks=pytest.mark.long)])
-def test_what_is_reported_ends_a_silence(delivered: Project, clocks: tuple[int, ...]) -> None:
-    delivered.variables["rulesets"] = RULESETS
-    selected = (
-        "--select",
-        "+resequencer__released",
-        "+resequencer__failure",
-        "+resequencer__rejected_inputs",
-        "+resequencer__sequence_closure",
-    )
-    before = -1
-    for clock in clocks:
-        now = [one for one in HAPPENS if before < one[0] <= clock]
-        name = f"{clock}.json"
-        delivered.land(name, [
-            message(sequence, number, second, rule=ruleset) | {"message_id": f"{sequence} {number} at {second}"}
-            for second, ruleset, sequence, what, number in now if what == "message"
-        ])  # fmt: skip
-        report(delivered, "deliveries", name, [
-            outcome(f"{sequence} {number} at 0", what, second)
-            for second, _, sequence, what, number in now if what in ("delivered", "failed")
-        ])  # fmt: skip
-        report(delivered, "actions", name, [
-            acted(place, what, sequence, second, start=number) | {"ruleset": ruleset, "action_id": f"{sequence} {second}"}
-            for place, (second, ruleset, sequence, what, number) in enumerate(now) if what in ("skip", "resume", "resend", "terminate")
-        ])  # fmt: skip
-        delivered.run(*selected, as_of=moment(clock))
-        before = clock
-    for arguments in ((), ("--full-refresh",)):
-        if arguments:
-            delivered.run_again(*arguments, as_of=moment(clocks[-1]))
-        rows = delivered.query(
-            "select sequence_id, epoch, sequence_number, cast(unix_seconds(released_at) - 1767225600 as int)"
-            " from {s}.resequencer__released order by 1, 2, 3"
-        )
-        assert [tuple(row) for row in rows] == RELEASED
-        failed = delivered.query("select message_id, reason from {s}.resequencer__failure")
-        assert [tuple(row) for row in failed] == [("left open 3 at 1", "expired")]
-        closed = delivered.query(
-            "select closed_by from {s}.resequencer__sequence_closure where sequence_id = 'left open' order by epoch"
-        )
-        assert [row[0] for row in closed] == ["exception", "expiration"]
-        wrong = delivered.query("select action_id, message_id, reason from {s}.resequencer__rejected_inputs")
-        assert [tuple(row) for row in wrong] == [(None, "again 1 at 0", "no_attempt")]
+@Scenario(
+    {name: SILENT | fields for name, fields in FIELDS.items()},
+    [
+        message(number, second, sequence, ruleset=ruleset, message_id=f"{sequence} {number} at {second}")
+        for second, ruleset, sequence, what, number in HAPPENS
+        if what == "message"
+    ],
+    [
+        outcome(f"{sequence} {number} at 0", what, second)
+        for second, _, sequence, what, number in HAPPENS
+        if what in ("delivered", "failed")
+    ],
+    [
+        action(what, second, sequence, ruleset=ruleset, from_number=number)
+        for second, ruleset, sequence, what, number in HAPPENS
+        if what in ("skip", "resume", "resend", "terminate")
+    ],
+)
+def test_what_is_reported_ends_a_silence(seen):
+    assert seen.rows("released", "sequence_id, epoch, sequence_number, released_at") == RELEASED
+    assert seen.reasons("failure") == {"left open 3 at 1": "expired"}
+    assert seen.rows("sequence_closure", "epoch, closed_by", "left open") == [
+        (1, "exception"),
+        (2, "expiration"),
+    ]
+    assert seen.rows("rejected_inputs", "action_id, message_id, reason") == [
+        (None, "again 1 at 0", "no_attempt")
+    ]

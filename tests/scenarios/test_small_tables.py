@@ -5,7 +5,6 @@ from tests.scenarios.project import Project
 
 
 def test_a_scan_is_one_job_and_reads_the_files_of_its_version(project: Project) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     project.query("create schema {s}")
     project.query(
         "create table {s}.t using delta partitioned by (odd) as select id, id % 2 as odd from range(4)"
@@ -26,7 +25,6 @@ def test_a_scan_is_one_job_and_reads_the_files_of_its_version(project: Project) 
 
 
 def test_what_is_written_to_the_catalog_is_seen_at_once(project: Project) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
     project.query("create schema {s}")
     is_there = SparkSession.active().catalog.tableExists
     assert not is_there(f"{project.schema}.v")

@@ -34,7 +34,7 @@ def land_minute(projects: list[Project], number: int) -> None:
         project.land(f"{number:03}.json", [*endless, *ended, "not json"])
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
     tidied, plain = new_project(), new_project()
     tidied.leaves_out = plain.leaves_out = []
@@ -69,7 +69,7 @@ def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
     assert {tuple(row) for row in groups} == {("batch", 8), ("released", 8)}
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_what_is_older_than_retain_is_forgotten(project: Project) -> None:
     settings = {"rulesets": RULESETS, "tidy_every": 2, "keep_versions": "0s", "retain": "1m"}
     for number in range(6):
@@ -109,7 +109,7 @@ def test_what_is_older_than_retain_is_forgotten(project: Project) -> None:
     ) == [("ended_0",)]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="histories")
 def test_outcomes_are_not_waited_for_longer_than_retain(project: Project, tmp_path: Path) -> None:
     project.leaves_out = []
     rulesets = [{"name": "sent", "delivery": "unacknowledged"}]

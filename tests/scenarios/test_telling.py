@@ -83,7 +83,7 @@ def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
     assert "is no message" in why(project, capsys, success=False, message_id="m9")
 
 
-@pytest.mark.long
+@pytest.mark.long(part="messagebox")
 def test_why_knows_messages_of_no_ordered_subscription(
     project: Project, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -36,7 +36,7 @@ def zones(new_project: Callable[[], Project], tmp_path: Path) -> Iterator[dict[s
         (project.profiles / "profiles.yml").write_text(
             profile.replace("session.timeZone: UTC", f"session.timeZone: {zone}")
         )
-    assert projects["UTC"].invoke("run-operation", "validate_settings").success  # Spark stands
+    projects["UTC"].start_spark()
     yield projects
     SparkSession.active().conf.set("spark.sql.session.timeZone", "UTC")
 
@@ -53,7 +53,7 @@ def run_and_compare(zones: dict[str, Project], **settings: Any) -> dict[str, lis
     return contents[0]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_json(zones: dict[str, Project]) -> None:
     for project in zones.values():
         project.land("times.json", [
@@ -80,7 +80,7 @@ def test_json(zones: dict[str, Project]) -> None:
     assert [tuple(row) for row in times] == [(TWO_O_CLOCK, str(TWO_O_CLOCK))]
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_csv_with_inferred_times(zones: dict[str, Project]) -> None:
     for project in zones.values():
         rows = [
@@ -98,7 +98,7 @@ def test_csv_with_inferred_times(zones: dict[str, Project]) -> None:
     assert times[0][0] == TWO_O_CLOCK
 
 
-@pytest.mark.long
+@pytest.mark.long(part="inputs")
 def test_a_table_whose_cursor_has_no_time_zone(zones: dict[str, Project]) -> None:
     for project in zones.values():
         project.variables["landing"] = None

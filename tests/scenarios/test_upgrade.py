@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 import json
-import os
 import shutil
-import signal
-import time
 from dataclasses import replace
 
-from tests.scenarios.process import ProcessProject, left_running, wait_for
+from tests.scenarios.process import ProcessProject, kill_while_writing
 from tests.scenarios.project import failure_text
 from tests.scenarios.releases import FORMAT_1, FORMAT_2, SCHEMA, Step, input_settings, tables_in, write_lake
 
@@ -84,17 +81,6 @@ AFTER_FORMAT_1 = Step(
 )  # fmt: skip
 
 
-def kill_in_migration(process, ledger):
-    """Kills a run once it has written files of the new ledger."""
-    files = set(ledger.glob("*/*/*.parquet"))
-    assert "is being migrated" in wait_for(process, "is being migrated from format 1")
-    while process.poll() is None and set(ledger.glob("*/*/*.parquet")) == files:
-        time.sleep(0.02)
-    os.killpg(process.pid, signal.SIGKILL)
-    process.communicate()
-    assert not left_running(process.pid)
-
-
 def test_a_lake_of_format_1_is_migrated_and_continues(project, lake, tmp_path):
     rulesets = [
         {"name": "ticks", "match": {"properties": [{"time": "."}]}, "key": "##time##", "key_type": "time", "bake_time": "15m"},
@@ -108,7 +94,7 @@ def test_a_lake_of_format_1_is_migrated_and_continues(project, lake, tmp_path):
     AFTER_FORMAT_1.land(tmp_path)
     upgraded = ProcessProject(SCHEMA, tmp_path / "landing", {"RESEQUENCER_HOME": str(tmp_path / "home")})
     ledger = tables_in(tmp_path) / "resequencer__ledger"
-    kill_in_migration(upgraded.start(as_of=THIRD, **settings), ledger)
+    kill_while_writing(upgraded.start(as_of=THIRD, **settings), "is being migrated from format 1", ledger)
     replace(upgraded, is_tuned=False).run(as_of=THIRD, **settings)
 
     # This process reads the result through a catalog of its own, which knows none of the tables.

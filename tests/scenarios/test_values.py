@@ -277,7 +277,7 @@ def test_times_by_a_pattern(session: SparkSession, expressions: dict[str, str]) 
         assert not differences(texts, read(session, expressions[name], texts), keys), name
 
 
-@pytest.mark.parametrize("format", ["json", pytest.param("csv", marks=pytest.mark.long)])
+@pytest.mark.parametrize("format", ["json", "csv"])
 def test_one_fraction_in_a_first_file_rounds_no_large_number(project: Project, format: str) -> None:
     """Nor does one large number make whole numbers of its neighbours."""
     project.format = format

@@ -488,7 +488,7 @@ def as_written(row: dict[str, Any]) -> dict[str, Any]:
 def test_subscriptions_that_are_rows(
     project: Project, call_macro: Callable[..., Any], tmp_path: Path
 ) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     spark = SparkSession.active()
     spark.sql(f"create schema if not exists {project.schema}")
 

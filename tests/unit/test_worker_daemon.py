@@ -9,7 +9,7 @@ from resequencer.worker_daemon import without_archives
 
 
 def test_workers_have_no_archive_of_sparks_on_their_path(project: Project) -> None:
-    assert project.invoke("run-operation", "validate_settings").success  # Spark stands
+    project.start_spark()
     (path,) = SparkSession.active().sparkContext.range(1).map(lambda _: sys.path).collect()
     assert not [entry for entry in path if entry.endswith(("pyspark.zip", "src.zip", ".jar"))]
 

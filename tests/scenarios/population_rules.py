@@ -1,10 +1,8 @@
-"""What is drawn for test_exactness.py meets what it is drawn for. Asks the oracle only: needs no Spark."""
+"""The rules that a random population must meet, by the oracle's account. Otherwise its comparison would prove little."""
 
 from __future__ import annotations
 
-import pytest
-from tests.scenarios.population import MODES, draw_sequences, is_grouped_by_template
-from tests.scenarios.test_exactness import COUNTS, clocks_of
+from tests.scenarios.population import Sequence, is_grouped_by_template
 
 ORDER = {"released", "late", "duplicate", "after_clock"}
 MEETS = {
@@ -48,11 +46,9 @@ MEETS = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("mode", MODES)
-def test_each_group_meets_its_modes(mode: str) -> None:
-    clocks = clocks_of(mode)
+def unmet_rules(mode: str, population: list[Sequence], clocks: list[int]) -> set[str]:
     met: set[str] = set()
-    for sequence in draw_sequences(mode, COUNTS.get(mode, 100), len(clocks), 1):
+    for sequence in population:
         ruleset = sequence.ruleset
         opened = 0
         for snapshot in sequence.result(clocks).snapshots:
@@ -82,4 +78,4 @@ def test_each_group_meets_its_modes(mode: str) -> None:
                 met |= {"left as a whole"} if ruleset.hold is not None else set()
                 met |= {"counted down"} if ruleset.order == "descending" else set()
                 met |= {"wrapped"} if ruleset.wrap_at is not None and released >= ruleset.wrap_at else set()
-    assert met >= MEETS[mode], MEETS[mode] - met
+    return MEETS[mode] - met

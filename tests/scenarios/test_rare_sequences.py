@@ -1,13 +1,14 @@
-"""on_gap: stand_in, where gaps too large suspend sequences and end again: run by run and rebuilt, as the oracle has it."""
+"""Sequences that random ones seldom are, against the oracle: suspensions by gaps too large, and those of past faults."""
 
 import random
+from itertools import pairwise
 
 from tests.oracle.contract import Arrival, Drop, Ruleset
-from tests.scenarios.population import Sequence, disagreements, moment, rulesets
+from tests.oracle.strategies import HIGHEST_BIGINT, LOWEST_BIGINT
+from tests.scenarios.population import Sequence, disagreements, moment, rulesets, run_by_run
 from tests.scenarios.project import Project
-from tests.scenarios.test_exactness import run_by_run
 
-CLOCKS = [12, 25, 70]
+CLOCKS = [8, 25, 70]
 SEQUENCES = 250
 
 
@@ -45,7 +46,38 @@ def far_first(seed: int) -> Sequence:
     return Sequence(ruleset, tuple(map(tuple, landed)), tuple(map(tuple, drops)))
 
 
-def test_suspensions_begin_and_end_as_the_oracle_has_it(project: Project) -> None:
+def rare(ruleset: Ruleset, *arrivals: Arrival, drop: Drop | None = None) -> Sequence:
+    """Each lands for the first run whose clock reaches it."""
+    stretches = list(pairwise([-1, *CLOCKS]))
+    landed = tuple(
+        tuple(one for one in arrivals if low < one.arrived_at_us <= high) for low, high in stretches
+    )
+    return Sequence(
+        ruleset,
+        landed,
+        tuple((drop,) if drop and low < drop.at_us <= high else () for low, high in stretches),
+    )
+
+
+# Each has shown a fault.
+RARE = [
+    # A candidate stays one, though what it was compared with is dropped before the next run.
+    rare(Ruleset(restart_backward=5), Arrival("a", 1, 0), Arrival("b", 20, 1), Arrival("c", 3, 2), Arrival("d", 4, 10), drop=Drop(20, 20, 5)),
+    # What has left in part is replaced no more.
+    rare(Ruleset(hold="whole_sequence", partial_after_us=3, duplicates="replace"), Arrival("a", 3, 14), Arrival("b", 3, 21)),
+    # What would have been whole after its sender began again takes no place.
+    rare(Ruleset(bake_time_us=5, hold="whole_sequence", restart_repeat=True), Arrival("a", 2, 1, "x", True), Arrival("b", 2, 3, "y", True)),
+    # A number behind the last is no repeat.
+    rare(Ruleset(reopen=True, reopen_after_us=9), Arrival("a", 3, 0), Arrival("b", 2, 1, is_last=True), Arrival("c", 1, 14), Arrival("d", 3, 15)),
+    # A key equal to the last leaves, and its sequence has closed before.
+    rare(Ruleset("long", bake_time_us=2), Arrival("a", 10, 5, is_last=True), Arrival("b", 10, 23)),
+    # Epochs that open at the ends of 64 bits.
+    rare(Ruleset(start="auto", bake_time_us=5, restart_silence_us=3), Arrival("a", 1, 0), Arrival("b", LOWEST_BIGINT, 9)),
+    rare(Ruleset(restart_silence_us=3), Arrival("a", 1, 0), Arrival("b", HIGHEST_BIGINT - 1, 9, is_last=True, sequence_total=5)),
+]  # fmt: skip
+
+
+def test_suspensions_and_rare_sequences_agree_with_the_oracle(project: Project) -> None:
     population = [far_first(seed) for seed in range(SEQUENCES)]
     results = [sequence.result(CLOCKS) for sequence in population]
     was_suspended = [any(one.status == "suspended" for one in result.snapshots[:-1]) for result in results]
@@ -54,6 +86,7 @@ def test_suspensions_begin_and_end_as_the_oracle_has_it(project: Project) -> Non
     ]
     assert sum(went_on) >= 25
     assert sum(bool(result.final.stand_ins) for result, on in zip(results, went_on, strict=True) if on) >= 8
+    population += RARE
     for run in run_by_run(project, population, CLOCKS):
         assert not disagreements(project, population, CLOCKS, run)
     project.run_again("--full-refresh", rulesets=rulesets(population), as_of=moment(CLOCKS[-1]))
