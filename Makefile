@@ -137,11 +137,17 @@ endif
 # tests/README.md describes the parts. TIMES=5 makes populations and soaks five times as large.
 PART ?= mutants ordering routing oracle inputs kills servers histories messagebox
 TIMES ?= 1
+# pytest exits with 5 if it has selected no test. With ARGS that is no failure of a part.
+NONE_SELECTED = [ $$? = 5 -a -n "$(if $(value ARGS),yes)" ]
 test-long: setup browser broker ## Run the tests that CI leaves out, part by part. PART=mutants runs one part.
-	$(if $(filter oracle,$(PART)),RESEQUENCER_TIMES_EXAMPLES=$$((5 * $(TIMES))) $(BIN)/pytest tests/oracle -n 2 -m 'not long' --timeout 0)
 	@for part in $(PART); do \
 		echo "Part $$part"; \
-		RESEQUENCER_TIMES_EXAMPLES=$(TIMES) $(PYTEST) -m "long(part='$$part')" $(TWO_WORKERS) --timeout 0 $(value ARGS) || failed=1; \
+		if [ $$part = oracle ]; then \
+			RESEQUENCER_TIMES_EXAMPLES=$$((5 * $(TIMES))) $(BIN)/pytest tests/oracle -n 2 -m 'not long' --timeout 0 $(value ARGS) \
+				|| $(NONE_SELECTED) || failed=1; \
+		fi; \
+		RESEQUENCER_TIMES_EXAMPLES=$(TIMES) $(PYTEST) -m "long(part='$$part')" $(TWO_WORKERS) --timeout 0 $(value ARGS) \
+			|| $(NONE_SELECTED) || failed=1; \
 	done; [ -z "$$failed" ]
 
 bench: setup broker ## Measure what the project costs; takes hours. ARGS="--arrivals 200000 --only a b" for less, ARGS=--help says what.

@@ -13,7 +13,7 @@ with sent as (
 timed as (
 
     -- With what an earlier run knew of its epoch (before), since when that stands, and when its last message is sent and settled.
-    -- A claim of the last number counts as its sending.
+    -- A claim of the last number counts as its sending, once the messages below it are sent.
     select
         sent.*,
         first(case when sent.kind = 'state' then sent.entry.aside.state.gate end, true) over whole_epoch as before,
@@ -28,18 +28,16 @@ timed as (
         max(sent.entry.left_up_to) over whole_epoch as left_up_to,
         max(greatest(
             case when sent.passes_at is not null or (sent.entry.holds_whole and sent.entry.is_ready) then sent.entry.position end,
-            case when sent.kind = 'claim' and sent.entry.is_ordered then sent.entry.position end,
+            case when sent.kind = 'claim' then sent.entry.position end,
             sent.entry.threshold
         )) over whole_epoch as ready_up_to,
-        coalesce(
-            min(
-                case
-                    when not coalesce(sent.entry.position >= sent.entry.last.position, false) then null
-                    when sent.kind = 'message' then sent.sent
-                    when sent.kind = 'claim' and sent.entry.is_ordered then sent.entry.came_at
-                end
-            ) over whole_epoch,
-            max(coalesce(sent.sent, sent.passes_at)) over whole_epoch
+        least(
+            greatest(
+                max(coalesce(sent.sent, sent.passes_at)) over whole_epoch,
+                min(case when sent.kind = 'claim' and sent.entry.position >= sent.entry.last.position then sent.entry.came_at end)
+                    over whole_epoch
+            ),
+            min(case when sent.kind = 'message' and sent.entry.position >= sent.entry.last.position then sent.sent end) over whole_epoch
         ) as sent_up_to,
         max(
             case

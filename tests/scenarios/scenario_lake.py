@@ -39,10 +39,11 @@ class ScenarioLake:
     def run(self) -> None:
         project, scenarios = self.project, self.prefixes.items()
         views = sorted({view for scenario in self.prefixes for view in scenario.views})
-        files = {clock: self._files_at(clock) for clock in CLOCKS}
-        project.add_inputs(*sorted({kind for landed in files.values() for kind, _ in landed} - {"messages"}))
+        # With these inputs the project compiles to other SQL. So they must not depend on which tests are selected.
+        if any(not one.is_alone or one.outcomes or one.actions for one in self.prefixes):
+            project.add_inputs("deliveries", "actions")
         for clock in CLOCKS:
-            for (kind, name), records in files[clock].items():
+            for (kind, name), records in self._files_at(clock).items():
                 if kind == "messages":
                     project.land(f"{clock:08.0f}-{name}.json", records)
                 else:

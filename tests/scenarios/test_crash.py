@@ -144,25 +144,40 @@ def age_files(*warehouses: Path) -> None:
             os.utime(file, (0, 0))
 
 
-def test_a_run_with_carried_state_is_killed_while_it_writes_the_ledger(
-    project: Project, lake: Path, tmp_path: Path
-) -> None:
-    draw = random.Random(1)
-    victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
-    project.run(*LEDGER, **land_run(project, 0, draw))
-    assert project.query("select 1 from {s}.resequencer__ledger where disposition = 'pending'")
-    shutil.copytree(lake / "warehouse" / f"{project.schema}.db", victim.warehouse())
-
-    settings = land_run(project, 1, draw)
+def kill_in_ledger(victim: ProcessProject, settings: dict[str, Any]) -> set[Path]:
+    """Kills a run while it writes the ledger. Returns the files that no commit names."""
     begins = PHASES["ledger"].format(schema=victim.schema)
     orphans = kill_while_writing(
         victim.start(*LEDGER, **settings), begins, victim.warehouse() / "resequencer__ledger"
     )
     assert orphans
-    age_files(victim.warehouse())
-    victim.run(*LEDGER, **settings)
-    project.run(*LEDGER, **settings)
-    assert stored_differences(SparkSession.active().sql, project.schema, victim.warehouse()) == []
+    return orphans
+
+
+def test_a_first_run_and_one_with_carried_state_are_killed_while_they_write(new_project, lake, tmp_path):
+    draw = random.Random(1)
+    undisturbed, recovered = new_project(), new_project()
+    first, second = (
+        ProcessProject.in_lake(tmp_path / name, undisturbed.landing) for name in ("first", "second")
+    )
+
+    # This process continues the first victim's files. That is faster than another process.
+    settings = land_run(undisturbed, 0, draw)
+    kill_in_ledger(first, settings)
+    files = shutil.copytree(first.warehouse(), lake / "warehouse" / f"{recovered.schema}.db")
+    recovered.landing = undisturbed.landing
+    for project in (undisturbed, recovered):
+        project.run(*LEDGER, **settings)
+    assert stored_differences(SparkSession.active().sql, undisturbed.schema, files) == []
+    assert recovered.query("select 1 from {s}.resequencer__ledger where disposition = 'pending'")
+
+    shutil.copytree(files, second.warehouse())
+    settings = land_run(undisturbed, 1, draw)
+    orphans = kill_in_ledger(second, settings)
+    age_files(second.warehouse())
+    second.run(*LEDGER, **settings)
+    undisturbed.run(*LEDGER, **settings)
+    assert stored_differences(SparkSession.active().sql, undisturbed.schema, second.warehouse()) == []
     assert [file for file in orphans if file.exists()] == [], (
         "the clean-up removes the files of the killed run"
     )

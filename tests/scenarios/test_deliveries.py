@@ -289,7 +289,7 @@ def states(project: Project, table: str, batch: str) -> list[tuple[Any, ...]]:
     ("rulesets", "clocks", "count"),
     [
         (IN_CI, (35, 60), 8),
-        pytest.param(AT_LENGTH, (20, 35, 60), 20 * TIMES, marks=pytest.mark.long(part="routing")),
+        pytest.param(AT_LENGTH, (8, 14, 22, 30, 41, 60), 20 * TIMES, marks=pytest.mark.long(part="routing")),
     ],
     ids=["short", "long"],
 )

@@ -5,14 +5,17 @@ from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
 from tests.scenarios.population import MODES, disagreements, draw_sequences, moment, rulesets, run_and_compare
 from tests.scenarios.population_rules import unmet_rules
-from tests.scenarios.project import compiling
 from tests.scenarios.tables import table_contents
 
 
 def rebuild_and_compare(project, population, clocks):
+    before = table_contents(SparkSession.active().sql, project.schema)
     project.run_again("--full-refresh", rulesets=rulesets(population), as_of=moment(clocks[-1]))
     wrong = disagreements(project, population, clocks)
     assert not wrong, f"rebuilt, {len(wrong)} of {len(population)} sequences\n" + "\n".join(wrong[:5])
+    # Room is judged at the clocks of runs, and a rebuild has only one.
+    if all(sequence.ruleset.session_size is None for sequence in population):
+        assert table_contents(SparkSession.active().sql, project.schema) == before
 
 
 def test_plain_sequences_agree_with_the_oracle(project):
@@ -21,9 +24,7 @@ def test_plain_sequences_agree_with_the_oracle(project):
     population = draw_sequences("plain", 150, len(clocks), 1)
     assert not unmet_rules("plain", population, clocks)
     run_and_compare(project, population, clocks, compiles_last=True)
-    before = table_contents(SparkSession.active().sql, project.schema)
     rebuild_and_compare(project, population, clocks)
-    assert table_contents(SparkSession.active().sql, project.schema) == before
 
 
 def test_all_modes_at_once_agree_with_the_oracle(project):
@@ -39,6 +40,7 @@ def test_all_modes_at_once_agree_with_the_oracle(project):
 CLOCKS = {"plain": [4, 11, 11, 40], "advised": [4, 8, 12, 12, 16, 20, 40]}
 DATA_TESTS = (
     "resequencer__ledger,test_type:generic", "released_in_order", "every_gap_is_reported", "one_epoch_is_open", "sequences_close_at_last_number",
+    *(f"resequencer__{view},test_name:unique_together" for view in ("released", "missing_ranges", "sequence_closure")),
 )  # fmt: skip
 
 
@@ -49,7 +51,6 @@ def test_a_large_population_agrees_with_the_oracle(project, mode):
     clocks = CLOCKS.get(mode, [7, 13, 40])
     population = draw_sequences(mode, 500 * TIMES, len(clocks), 2)
     assert not unmet_rules(mode, population, clocks)
-    run_and_compare(project, population, clocks)
+    run_and_compare(project, population, clocks, compiles_last=True)
     project.test("--select", *DATA_TESTS, "--indirect-selection", "cautious", rulesets=rulesets(population))
-    with compiling(project):
-        rebuild_and_compare(project, population, clocks)
+    rebuild_and_compare(project, population, clocks)

@@ -131,9 +131,11 @@ def contents(project: Project) -> dict[str, list[str]]:
         ("numbers", 2, 1),
         pytest.param("timestamps", 3, 1, marks=pytest.mark.long(part="histories")),
         pytest.param("dates", 2, 1, marks=pytest.mark.long(part="histories")),
+        pytest.param("numbers", 5, 2, marks=pytest.mark.long(part="histories")),
         *(
-            pytest.param("numbers", 5, seed, marks=pytest.mark.long(part="histories"))
-            for seed in range(2, 2 + TIMES)
+            pytest.param(name, 8, seed, marks=pytest.mark.long(part="histories"))
+            for name in KINDS
+            for seed in range(3, 2 + TIMES)
         ),
     ],
 )

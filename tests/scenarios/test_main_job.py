@@ -136,11 +136,16 @@ def message(number: int, minute: int, sequence: str = "example", **more: Any) ->
 def test_runs_with_nothing_new(project: Project) -> None:
     """No ruleset has keys of which only the order is known. A bake time of zero must not ask for their columns."""
     rulesets: list[dict[str, Any]] = [
-        {"name": "zero", "match": {"properties": [{"sequence_id": "^zero$"}]}, "bake_time": "0s"},
-        {"name": "silent", "match": {"properties": [{"sequence_id": "^silent$"}]}, "expire_after": "70m"},
-        {"name": "rest"},
+        {"name": "zero", "match": {"properties": [{"sequence_id": "^zero$"}]}},
+        {
+            "name": "silent",
+            "match": {"properties": [{"sequence_id": "^silent$"}]},
+            "expire_after": "70m",
+            "bake_time": None,
+        },
+        {"name": "rest", "bake_time": None},
     ]
-    project.variables["rulesets"] = rulesets
+    project.variables |= {"rulesets": rulesets, "ruleset_defaults": {"bake_time": "0s"}}
     project.land("a.json", [
         message(1, 0), message(3, 1), message(2, 50), message(2, 0, "zero"), message(1, 1, "zero"), message(2, 0, "silent"),
         message(2, 0, "held"),
@@ -173,7 +178,7 @@ def test_runs_with_nothing_new(project: Project) -> None:
     project.run_again(as_of="2026-03-01T11:20:00Z")
     assert project.verdict_counts("silent") == {"failure/expired": 1}
     project.run_again(
-        as_of="2026-03-01T11:30:00Z", rulesets=[*rulesets[:2], {"name": "rest", "session_size": 0}]
+        as_of="2026-03-01T11:30:00Z", rulesets=[*rulesets[:2], rulesets[2] | {"session_size": 0}]
     )
     assert released("held") == [(2, "11:30")]
 

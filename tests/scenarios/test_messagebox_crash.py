@@ -57,7 +57,9 @@ BETWEEN_COMMITS = [(0, "D", 1, 0.0), (0, "E", 1, 0.0), (1, "D written", 2, 0.0)]
 
 
 @pytest.mark.long(part="kills")
-@pytest.mark.parametrize("kills", [BETWEEN_COMMITS, *map(at_random, range(1, TIMES))])
+@pytest.mark.parametrize(
+    "kills", [[*random.Random(0).sample(at_random(0), 2), *BETWEEN_COMMITS], *map(at_random, range(1, TIMES))]
+)
 def test_m5_killed_runs_leave_what_undisturbed_ones_do(
     project: Project, tmp_path: Path, kills: list[tuple[int, str, int, float]]
 ) -> None:

@@ -1,7 +1,7 @@
 """Every way of deciding when a message leaves, besides pure next-expected and baking (docs/semantics.md)."""
 
 import pytest
-from tests.scenarios.scenario import END, FIRST, SECOND, Scenario, message, messages
+from tests.scenarios.scenario import END, FIRST, SECOND, Scenario, message, messages, outcome
 
 WAITS = "waiting_for_predecessor"
 SESSIONS = {"key_type": "long", "session_timeout": "10s"}
@@ -193,6 +193,17 @@ def test_a_closed_sequence_stays_closed_while_something_waits_in_it(seen):
     assert seen.released("ticking") == [(5, 5), (5, 25)]
     counts = seen.rows("sequence_completeness", "sequence_id, received_count, released_count")
     assert counts == [("claimed", 1, 0), ("ticking", 2, 2)]
+
+
+@Scenario(
+    {name: fields | {"bake_time": "2s"} for name, fields in CLAIMS.items()},
+    [ruled("s", 1, "A", "a", 0), ruled("s", 2, "A", "b", 4), ruled("s", 3, "A", "c", 7, is_last=True), ruled("s", 3, "C", "c", 8)],
+    [outcome("A1@0", "failed", 3)],
+)  # fmt: skip
+def test_a_claim_of_the_last_number_closes_no_sequence_with_unsent_messages(seen):
+    assert seen.reasons("bypass") == {"A3@7": "claimed"}
+    assert seen.reasons("pending") == {"A2@4": "suspended"}
+    assert seen.records("sequence_closure") == []
 
 
 @Scenario({"r": {}}, [message(1, 15, lands=FIRST)])

@@ -371,6 +371,7 @@ def test_a_processor_is_killed_and_another_takes_over(tmp_path: Path) -> None:
 # the other is killed and replaced, and one stands still for longer than its lease; its messages take so long that a
 # session outlasts a lease, and that there is work left for the last one.
 @pytest.mark.long(part="servers")
+@pytest.mark.usefixtures("lake")
 @pytest.mark.parametrize(("sessions", "messages", "kills", "pause"), [(6, 12, 1, 0.15), (24, 60, 5, 0.8)])
 def test_processors_fight_over_sessions(
     tmp_path: Path, sessions: int, messages: int, kills: int, pause: float

@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from tests.oracle.contract import Arrival, Drop, Ruleset
 from tests.oracle.strategies import HIGHEST_BIGINT, LOWEST_BIGINT
-from tests.scenarios.population import Sequence, disagreements, moment, rulesets, run_by_run
+from tests.scenarios.population import Sequence, disagreements, moment, rulesets, run_and_compare
 from tests.scenarios.project import Project
 
 CLOCKS = [8, 25, 70]
@@ -87,7 +87,6 @@ def test_suspensions_and_rare_sequences_agree_with_the_oracle(project: Project) 
     assert sum(went_on) >= 25
     assert sum(bool(result.final.stand_ins) for result, on in zip(results, went_on, strict=True) if on) >= 8
     population += RARE
-    for run in run_by_run(project, population, CLOCKS):
-        assert not disagreements(project, population, CLOCKS, run)
+    run_and_compare(project, population, CLOCKS)
     project.run_again("--full-refresh", rulesets=rulesets(population), as_of=moment(CLOCKS[-1]))
     assert not disagreements(project, population, CLOCKS)

@@ -1,7 +1,7 @@
 """Plain sequences: the classic example, their ends, and dbt's data tests over all scenarios."""
 
 from tests.scenarios.project import failure_text
-from tests.scenarios.scenario import FIRST, Scenario, message, messages
+from tests.scenarios.scenario import FIRST, VIEWS, Scenario, message, messages
 
 CLASSIC = [3, 5, 1, 2, 4, 8, 9, 11, 23]
 
@@ -49,7 +49,10 @@ def test_nothing_is_missing_above_the_largest_number(seen):
 def run_own_data_tests(project, _prefix):
     """Those that this project has written. `make build` runs dbt's own kinds."""
     of_dbt = (f"test_name:{name}" for name in ("not_null", "accepted_values", "unique", "relationships"))
-    return project.invoke("test", "--indirect-selection", "cautious", "--exclude", "test_type:unit", *of_dbt)
+    built = (f"+resequencer__{view}" for view in VIEWS)
+    return project.invoke(
+        "test", "--select", *built, "--indirect-selection", "cautious", "--exclude", "test_type:unit", *of_dbt
+    )
 
 
 @Scenario({"r": {}}, messages((1, 1), (3, 2)), look=run_own_data_tests)
