@@ -24,6 +24,20 @@ keyed as (
         order_groups.ttl_us is not null as has_claims,
         ledger.head is not null as is_state,
         ledger.disposition = 'pending' and ledger.is_ready as is_kept_back,
+        -- A message above the last key was received if it came before the last key was known.
+        ledger.reason is distinct from 'after_last' or struct(
+            unix_micros(ledger.effective_arrived_at) as us,
+            ledger.ingest,
+            unix_micros(ledger.arrived_at) as arrived_us,
+            ledger.intake,
+            ledger.place
+        ) < max(struct(
+            ledger.head.last_us as us,
+            ledger.head.last_ingest as ingest,
+            ledger.head.last_arrived_us as arrived_us,
+            ledger.head.last_intake as intake,
+            ledger.head.last_place as place
+        )) over (partition by ledger.order_group, ledger.sequence_id, ledger.epoch) as was_received,
         {{ as_published(time_number('ledger.key_value'), 'order_groups.') }} as number,
         {{ as_published(time_number('ledger.last_key_value'), 'order_groups.') }} as last_number
     from {{ ref('resequencer__ledger') }} as ledger
@@ -34,7 +48,7 @@ keyed as (
             ledger.disposition in ('released', 'closed')
             or (
                 ledger.disposition = 'bypass'
-                and ledger.reason in ('late', 'duplicate', 'conflicting_duplicate', 'replaced', 'overflow')
+                and ledger.reason in ('late', 'duplicate', 'conflicting_duplicate', 'replaced', 'overflow', 'after_last')
             )
             or (ledger.disposition = 'failure' and ledger.reason = 'expired')
             or (ledger.disposition in ('head', 'pending') and ledger.batch_group = {{ newest_batch_number() }})
@@ -56,7 +70,7 @@ summed as (
         min(case when disposition = 'released' then number end) as lowest_released,
         max(case when disposition = 'released' then number end) as highest_released,
         min(case when disposition = 'pending' then number end) as lowest_held,
-        max(case when not is_state then number end) as highest_received
+        max(case when was_received and not is_state then number end) as highest_received
     from keyed
     group by order_group, sequence_id, epoch
 

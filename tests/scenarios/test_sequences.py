@@ -37,6 +37,18 @@ def test_a_total_names_the_last_number(seen):
     assert seen.reasons("pending") == {"s-5": "waiting_for_predecessor"}
 
 
+@Scenario(
+    {"r": {"key_type": "time", "bake_time": "1m"}},
+    [
+        message(f"1970-01-01T00:00:0{key}Z", second, is_last=key == 2)
+        for key, second in [(5, 1), (2, 8), (9, 9)]
+    ],
+)
+def test_a_time_key_above_the_last_was_received_if_it_came_first(seen):
+    assert seen.rows("bypass", "reason") == [("after_last",)] * 2
+    assert seen.rows("next_expected", "highest_received, last_number") == [(5_000_000, 2_000_000)]
+
+
 LARGEST = 2**63 - 1
 
 
