@@ -1,5 +1,6 @@
 -- Between two numbers of a sequence that were released, every number that never came is in the table of missing
 -- ranges: but for what is beyond resequencer__max_skipped_ranges, and above a last number.
+-- With span_to or previous, the numbers between two messages need not be missing.
 {%- set steps = sequence_steps() %}
 
 with order_groups as (
@@ -17,6 +18,7 @@ ledger as (
         order_groups.step
     from {{ ref('resequencer__ledger') }} as rows_
     inner join order_groups on rows_.order_group = order_groups.order_group and order_groups.is_sequence
+    where order_groups.linked_by is null
 
 ),
 
