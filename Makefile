@@ -115,7 +115,7 @@ broker: setup
 # Two workers, each with a Spark of its own, take one group of tests after the other. pytest comes last in each command, so
 # that its closing line is the last of the output.
 PYTEST = SPARK_SUBMIT_OPTS='$(LARGE_PAGES) "-XX:SharedArchiveFile=$(CLASSES).jsa"' $(BIN)/pytest
-TWO_WORKERS := -n 2 --dist loadgroup --no-loadscope-reorder --durations=20
+TWO_WORKERS := -n 2 --no-loadscope-reorder --durations=20
 
 test: setup ## Run the quick checks and tests. ARGS="-k name" runs only that test, of any suite but the long one.
 ifeq ($(value ARGS),)

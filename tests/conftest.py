@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import os
 from collections.abc import Callable, Iterator
+from functools import cache
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -15,6 +16,7 @@ from pyspark import SparkContext
 from tests.java import LONG_LIFE, PLANS_ONCE
 from tests.remembering import remember_what_texts_give
 from tests.scenarios.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, compiling
+from xdist.scheduler import LoadScopeScheduling
 
 remember_what_texts_give()
 
@@ -47,24 +49,36 @@ def is_integration(item) -> bool:
     return bool(is_slow) and not item.nodeid.startswith(QUICK) and not is_in_shared_lake(item)
 
 
-def group_of(item) -> str:
+@cache
+def group_of(file: Path) -> str:
     """One worker runs all tests of a group, so that they share their fixtures."""
-    return "shared_lake" if is_in_shared_lake(item) else item.path.name
+    has_scenarios = "from tests.scenarios.scenario import" in file.read_text(encoding="utf-8")
+    return "shared_lake" if has_scenarios else file.name
+
+
+class GroupScheduling(LoadScopeScheduling):
+    """xdist's own `loadgroup` has no effect with this pytest, because it cannot change the ids of tests."""
+
+    def _split_scope(self, nodeid: str) -> str:
+        return group_of(self.config.rootpath / nodeid.partition("::")[0])
+
+
+def pytest_xdist_make_scheduler(config, log):
+    return GroupScheduling(config, log)
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark each test's suite and group, and put the groups in an order (`--no-loadscope-reorder` keeps it)."""
+    """Mark each test's suite, and put the groups in an order (`--no-loadscope-reorder` keeps it)."""
     for item in items:
         long = item.get_closest_marker("long")
         if long is not None and long.kwargs.get("part") not in PARTS:
             raise pytest.UsageError(f"{item.nodeid} is long, so it needs a part: one of {', '.join(PARTS)}")
         if is_integration(item):
             item.add_marker(pytest.mark.integration)
-        item.add_marker(pytest.mark.xdist_group(group_of(item)))
     places = {Path(__file__).parent / folder: place for place, folder in enumerate(ORDER)}
     items.sort(key=lambda item: max((places.get(folder, 0) for folder in item.path.parents), default=0))
-    items.sort(key=lambda item: (*LONGEST, group_of(item)).index(group_of(item)))
+    items.sort(key=lambda item: (*LONGEST, group_of(item.path)).index(group_of(item.path)))
 
 
 @pytest.fixture(scope="session")

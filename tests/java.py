@@ -30,10 +30,10 @@ COMPILES_LITTLE = (
 )
 # The queries, each of them another and over a few rows, are best not compiled at all, where `compiled_queries` does not ask
 # for it. Large pages of memory, where the system has them, save a twentieth of Java's time; so does a young generation in which
-# the plans of a run die. Spark notes the stack of every query, which is a thousand calls deep.
+# the plans of a run die. The heap grows only if it must. Spark notes the stack of every query, which is a thousand calls deep.
 LONG_LIFE = (
     f"{ALWAYS} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
-    f" -Xmn2g -Xms6g -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64 {FEW_ROWS}"
+    f" -Xmn1500m -Xms3500m -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64 {FEW_ROWS}"
 )
 # Over a few rows there is nothing to adapt to: each part of a query that is planned once more when another has run costs a tenth
 # of a run. One task reads the few files of a table, as each would unpack the whole plan; what is spread still goes to two.

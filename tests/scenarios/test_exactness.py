@@ -28,7 +28,7 @@ def test_plain_sequences_agree_with_the_oracle(project):
 
 
 def test_all_modes_at_once_agree_with_the_oracle(project):
-    clocks = [7, 40]
+    clocks = [11, 40]
     population = [
         *draw_sequences("every", 300, len(clocks), 1),
         *draw_sequences("linked_restarts", 50, len(clocks), 1),

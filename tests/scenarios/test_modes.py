@@ -176,21 +176,21 @@ def test_state_of_a_feature_that_no_ruleset_uses_any_more_is_no_message(seen):
 
 
 @Scenario(
-    CLAIMS | {"T": {"key_type": "long", "bake_time": "2s", "heartbeat": "5s"}},
+    CLAIMS | {"T": {"key_type": "long", "bake_time": "2s", "heartbeat": "7s"}},
     [
         ruled("claimed", 1, "A", "a", 1, is_last=True), ruled("claimed", 1, "C", "a", 5),
-        ruled("ticking", 5, "T", "t", 1, is_last=True), ruled("ticking", 5, "T", "t", 19),
+        ruled("ticking", 5, "T", "t", 1, is_last=True), ruled("ticking", 5, "T", "t", 20),
     ],
 )  # fmt: skip
 def test_a_closed_sequence_stays_closed_while_something_waits_in_it(seen):
-    """A claim is remembered in one, and an equal key waits for its tick in the other."""
+    """A claim is remembered in one, and an equal key waits for its tick in the other. Ticks are at 5, 12, 19 and 26."""
     for clock in (FIRST, SECOND, END):
         assert seen.after(clock).rows("sequence_closure", "sequence_id, closed_at") == [
             ("claimed", 5),
             ("ticking", 5),
         ]
-    assert seen.after(SECOND).reasons("pending") == {"T5@19": "baking"}
-    assert seen.released("ticking") == [(5, 5), (5, 25)]
+    assert seen.after(SECOND).reasons("pending") == {"T5@20": "baking"}
+    assert seen.released("ticking") == [(5, 5), (5, 26)]
     counts = seen.rows("sequence_completeness", "sequence_id, received_count, released_count")
     assert counts == [("claimed", 1, 0), ("ticking", 2, 2)]
 

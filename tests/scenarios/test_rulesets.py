@@ -52,7 +52,8 @@ FORMATTED = {
         sent("plain", 1, 1, "plain", "two", region="eu"),
     ],
     look=lambda project, prefix: project.query(
-        f"select body, properties['region'], properties['code'] from {{s}}.resequencer__ledger where message_id = '{prefix}full'"
+        f"select body, properties['region'], properties['code'] from {{s}}.resequencer__ledger"
+        f" where message_id = '{prefix}full' and disposition = 'released'"
     ),
 )
 def test_messages_look_as_their_ruleset_asks_and_are_kept_as_they_came(seen):
