@@ -67,9 +67,10 @@ def test_a_reset_begins_anew(seen):
         *messages((1, 1), (3, 7), (2, 13), (3, 30), sequence="waits", ruleset="waits"),
     ],
     actions=[action("reset", 10, name, ruleset=name, from_number=2) for name in ("bakes", "waits")],
+    first_run_at=13,
 )
 def test_a_message_that_is_held_when_its_epoch_ends_takes_no_place(seen):
-    """One was ready after the end but before the clock. The other waited for a number."""
+    """One was ready after the end but before the first run. The other waited for a number."""
     places = "epoch, sequence_number, released_at, release_position"
     assert seen.rows("released", places, "bakes") == [(2, 3, 18, 1), (2, 4, 30, 2)]
     assert seen.rows("released", places, "waits") == [(1, 1, 1, 1), (2, 2, 13, 2), (2, 3, 30, 3)]
