@@ -66,7 +66,11 @@ final as (
         cast(null as {{ row_type('suspension') }}) as suspension,
         cast(0 as bigint) as stand_ins,
         row_number() over by_number = 1 and is_ordered as is_anchor,
-        coalesce(aside.release_position, released_before + count(case when is_first then 1 end) over in_order) as release_position,
+        -- A message that waits for its tick has its position already, and released_before counts it.
+        coalesce(
+            aside.release_position,
+            released_before + count(case when is_first and aside.release_position is null then 1 end) over in_order
+        ) as release_position,
         false as is_at_threshold,
         cast(null as {{ row_type('moment') }}) as claimed_at,
         false as is_claimed

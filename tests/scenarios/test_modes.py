@@ -33,6 +33,12 @@ def test_messages_leave_at_the_next_heartbeat(seen):
     assert seen.reasons("bypass") == {"s-2": "late"}
 
 
+@Scenario({"r": {"key_type": "long", "session_timeout": "2s", "heartbeat": "10s"}}, messages((7, 1), (4, 6)))
+def test_a_session_that_waits_for_its_tick_takes_its_positions_once(seen):
+    """The first session has ended at the first run. Its tick comes after that run."""
+    assert seen.rows("released", "release_position, sequence_number, released_at") == [(1, 7, 10), (2, 4, 10)]
+
+
 STAND_IN = {"body": "##sequence_number## is lost", "properties": {"of": "##sequence_id##"}}
 
 
