@@ -1,6 +1,6 @@
 -- A sequence is closed only when the turn of its last number has come, and releases nothing above it afterwards. A claim
 -- closes one as well, from which nothing may have been released. Left out is what was ended before its last number (by an
--- operator, a failure or silence), and where that is said never to come.
+-- operator, a failure or silence), and where the last number was skipped.
 with order_groups as (
 
     {{ order_groups_relation() }}
@@ -9,14 +9,17 @@ with order_groups as (
 
 given_up as (
 
-    -- Skipped ranges of closed sequences.
+    -- Skipped ranges of closed sequences, and skipped numbers that came late and so left their range.
     select
-        order_group,
-        sequence_id,
-        epoch,
-        gap
-    from {{ ref('resequencer__ledger') }}
-    where disposition = 'closed' and gap is not null
+        ledger.order_group,
+        ledger.sequence_id,
+        ledger.epoch,
+        case when order_groups.is_descending then ~ledger.sequence_number else ledger.sequence_number end as late_number,
+        coalesce(ledger.gap.range_start, late_number) as range_start,
+        coalesce(ledger.gap.range_end, late_number) as range_end
+    from {{ ref('resequencer__ledger') }} as ledger
+    inner join order_groups on ledger.order_group = order_groups.order_group
+    where (ledger.disposition = 'closed' and ledger.gap is not null) or (ledger.disposition = 'bypass' and ledger.reason = 'late')
 
 ),
 
@@ -35,7 +38,7 @@ closures as (
             newest_states.ruleset = given_up.order_group
             and newest_states.sequence_id = given_up.sequence_id
             and newest_states.epoch = given_up.epoch
-            and newest_states.last_number between given_up.gap.range_start and given_up.gap.range_end
+            and newest_states.last_number between given_up.range_start and given_up.range_end
     where
         newest_states.is_closed
         and newest_states.last_number is not null
