@@ -1,5 +1,6 @@
 -- Within a sequence, what leaves is in order: numbers, and keys that are values (double, decimal, string), never decrease
 -- in the order of release; where it counts down, they never increase. Sessions begin again, so they are left out.
+-- With span_to it is the ends that never decrease.
 with order_groups as (
 
     {{ order_groups_relation() }}
@@ -13,7 +14,7 @@ released as (
         ledger.order_group,
         ledger.sequence_id,
         ledger.epoch,
-        ledger.sequence_number,
+        {{ highest_covered() }} as sequence_number,
         ledger.key_value,
         case when order_groups.is_descending then -ledger.release_position else ledger.release_position end as position_
     from {{ ref('resequencer__ledger') }} as ledger

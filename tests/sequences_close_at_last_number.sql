@@ -1,6 +1,6 @@
 -- A sequence is closed only when the turn of its last number has come, and releases nothing above it afterwards. A claim
 -- closes one as well, from which nothing may have been released. Left out is what was ended before its last number (by an
--- operator, a failure or silence), and where the last number was skipped.
+-- operator, a failure, silence or a restart), and where the last number was skipped.
 with order_groups as (
 
     {{ order_groups_relation() }}
@@ -15,8 +15,9 @@ given_up as (
         ledger.sequence_id,
         ledger.epoch,
         case when order_groups.is_descending then ~ledger.sequence_number else ledger.sequence_number end as late_number,
+        {{ highest_covered() }} as covered,
         coalesce(ledger.gap.range_start, late_number) as range_start,
-        coalesce(ledger.gap.range_end, late_number) as range_end
+        coalesce(ledger.gap.range_end, case when order_groups.is_descending then ~covered else covered end) as range_end
     from {{ ref('resequencer__ledger') }} as ledger
     inner join order_groups on ledger.order_group = order_groups.order_group
     where (ledger.disposition = 'closed' and ledger.gap is not null) or (ledger.disposition = 'bypass' and ledger.reason = 'late')
@@ -43,6 +44,7 @@ closures as (
         newest_states.is_closed
         and newest_states.last_number is not null
         and newest_states.gate.ended is null
+        and newest_states.restarted_us is null
 
 ),
 
@@ -53,7 +55,8 @@ released as (
         ledger.sequence_id,
         ledger.epoch,
         ledger.settled_at,
-        case when order_groups.is_descending then ~ledger.sequence_number else ledger.sequence_number end as number_
+        {{ highest_covered() }} as covered,
+        case when order_groups.is_descending then ~covered else covered end as number_
     from {{ ref('resequencer__ledger') }} as ledger
     inner join order_groups on ledger.order_group = order_groups.order_group
     where ledger.disposition = 'released'
