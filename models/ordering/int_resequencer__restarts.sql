@@ -18,6 +18,8 @@
 {%- set reach = 'state.subject.number + state.subject.width' %}
 {%- set active_us = "if(event.action in ('fill', 'clock'), state.last_us, greatest(state.last_us, event.came_at.us))" %}
 {%- set has_lasted = "phase = 'expire' and " ~ moment_of_timer('state.last_us + rules.expire_us') ~ ' < state.subject.stands_at' %}
+{#- A message that completes its epoch ends it now, whenever the messages below it have baked. -#}
+{%- set baked_us = "case when phase = 'expire' then " ~ completes_us() ~ ' end' %}
 {%- set may_expire = 'state.ended_us is null and state.has_begun' %}
 {#- Each step of a fold copies all of its state: what is only added to it is gathered part by part. -#}
 {%- set in_parts = 'transform(sequence(0, size(events) div 128), place -> slice(events, 128 * place + 1, 128))' %}
@@ -68,7 +70,7 @@ final as (
                             (threshold, one) -> if(one.follows_from is null or one.follows_from <= if(threshold is null, state.begins_at, try_add(threshold, 1)), greatest(threshold, one.position), threshold)
                         )") }}
                         when phase in ('expire', 'complete') then {{ row_with('state', fields, last_us='if(' ~ has_lasted ~ ', null, state.last_us)', ended_us='coalesce(state.ended_us, least(
-                            case when state.threshold >= state.last_position then least(' ~ completes_us() ~ ', state.subject.stands_at.us) end,
+                            case when state.threshold >= state.last_position then least(' ~ baked_us ~ ', state.subject.stands_at.us) end,
                             case when ' ~ has_lasted ~ ' and ' ~ may_expire ~ ' then ' ~ expires_us('state.last_us') ~ ' end
                         ))') }}
                         when phase = 'number' then {{ row_with('state', fields, subject=row_with('state.subject', event_fields,

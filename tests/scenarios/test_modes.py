@@ -39,6 +39,24 @@ def test_a_session_that_waits_for_its_tick_takes_its_positions_once(seen):
     assert seen.rows("released", "release_position, sequence_number, released_at") == [(1, 7, 10), (2, 4, 10)]
 
 
+@Scenario(
+    {"r": {"bake_time": "1s", "hold": "whole_sequence", "reopen": True, "reopen_after": "4s"}},
+    [*messages((2, 1), (3, 10), sequence_total=3), *messages((3, 11), message_id="again")],
+)
+def test_reopen_after_counts_from_the_message_that_completes_a_held_sequence(seen):
+    assert seen.released() == [(2, 10), (3, 10)]
+    assert seen.reasons("bypass") == {"again": "duplicate"}
+
+
+@Scenario(
+    {"r": {"heartbeat": "10s"}},
+    [*messages((1, 1), (2, 12)), *messages((1, 14), message_id="again", is_last=True)],
+    first_run_at=13,
+)
+def test_a_last_number_that_has_left_closes_while_a_higher_one_waits_for_its_tick(seen):
+    assert seen.rows("sequence_closure", "last_number, closed_at") == [(1, 14)]
+
+
 STAND_IN = {"body": "##sequence_number## is lost", "properties": {"of": "##sequence_id##"}}
 
 
