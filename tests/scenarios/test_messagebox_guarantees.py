@@ -414,6 +414,11 @@ def costs(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Costs:
         schema=f"test_{os.getpid()}_costs", landing=landing, variables={"subscriptions": SUBSCRIPTIONS}
     )
     tables = ("resequencer__messagebox", "resequencer__ledger")
+    project.start_spark()
+    # The profile keeps the metrics of ten queries, and a run has more.
+    kept = SparkSession.active()._jsparkSession.sharedState().conf()
+    before = kept.get("spark.sql.ui.retainedExecutions")
+    kept.set("spark.sql.ui.retainedExecutions", "1000")
     draw = random.Random(1)
     selected: tuple[str, ...] = ("--select", "+resequencer__ledger")
     read = []
@@ -435,6 +440,7 @@ def costs(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Costs:
             *(one for one in STORED if one != "resequencer__inputs"),
             "resequencer__ledger",
         )
+    kept.set("spark.sql.ui.retainedExecutions", before)
     written = {
         table: [
             int(row["operationMetrics"]["numOutputBytes"])
