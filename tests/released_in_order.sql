@@ -1,6 +1,8 @@
 -- Within a sequence, what leaves is in order: numbers, and keys that are values (double, decimal, string), never decrease
 -- in the order of release; where it counts down, they never increase. Sessions begin again, so they are left out.
 -- With span_to it is the ends that never decrease.
+{%- set span_end = last_covered('ledger.sequence_number', 'ledger.linked_number') %}
+
 with order_groups as (
 
     {{ order_groups_relation() }}
@@ -14,7 +16,10 @@ released as (
         ledger.order_group,
         ledger.sequence_id,
         ledger.epoch,
-        {{ highest_covered() }} as sequence_number,
+        case
+            when order_groups.linked_by = 'span_to' then {{ span_end }}
+            else ledger.sequence_number
+        end as sequence_number,
         ledger.key_value,
         case when order_groups.is_descending then -ledger.release_position else ledger.release_position end as position_
     from {{ ref('resequencer__ledger') }} as ledger

@@ -1,6 +1,8 @@
 -- A sequence is closed only when the turn of its last number has come, and releases nothing above it afterwards. A claim
 -- closes one as well, from which nothing may have been released. Left out is what was ended before its last number (by an
 -- operator, a failure, silence or a restart), and where the last number was skipped.
+{%- set span_end = last_covered('ledger.sequence_number', 'ledger.linked_number') %}
+
 with order_groups as (
 
     {{ order_groups_relation() }}
@@ -15,7 +17,10 @@ given_up as (
         ledger.sequence_id,
         ledger.epoch,
         case when order_groups.is_descending then ~ledger.sequence_number else ledger.sequence_number end as late_number,
-        {{ highest_covered() }} as covered,
+        case
+            when order_groups.linked_by = 'span_to' then {{ span_end }}
+            else ledger.sequence_number
+        end as covered,
         coalesce(ledger.gap.range_start, late_number) as range_start,
         coalesce(ledger.gap.range_end, case when order_groups.is_descending then ~covered else covered end) as range_end
     from {{ ref('resequencer__ledger') }} as ledger
@@ -55,7 +60,10 @@ released as (
         ledger.sequence_id,
         ledger.epoch,
         ledger.settled_at,
-        {{ highest_covered() }} as covered,
+        case
+            when order_groups.linked_by = 'span_to' then {{ span_end }}
+            else ledger.sequence_number
+        end as covered,
         case when order_groups.is_descending then ~covered else covered end as number_
     from {{ ref('resequencer__ledger') }} as ledger
     inner join order_groups on ledger.order_group = order_groups.order_group

@@ -393,6 +393,3 @@ macros:
       - name: key_value
         type: string
         description: "SQL of the key (row key_value)."
-  - name: highest_covered
-    docs: {show: false}
-    description: "The highest number that a message covers, as SQL over `ledger` and `order_groups`: its key, or with span_to the end of its span."
