@@ -1,0 +1,139 @@
+"""Tells whether Spark's line reader reads a text file exactly as the Python readers would.
+
+The checks work on large blocks of bytes, so they cost little beside Spark's own reading. In doubt a file is
+not clean.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+from functools import partial
+
+import pyarrow as pa
+from pyarrow import json as arrow_json
+
+from resequencer.reading.content import BrokenFileError, File, compression_of, decoded, encoding_of, unpacked
+from resequencer.reading.csv_layout import Layout, given_dialect
+from resequencer.reading.csv_records import layout_and_lines
+from resequencer.reading.json_records import MAX_DEPTH
+from resequencer.reading.model import Settings, other_spellings
+
+_BLOCK_SIZE = 1 << 20
+_ENDINGS = {".gz": "gzip", ".bz2": "bzip2"}
+_BOM = "\ufeff".encode()
+_ENVELOPES = re.compile(rb"[}\]][ \t]*[{\[]")
+_VALIDATE_ONLY = arrow_json.ParseOptions(pa.schema({"\0": pa.null()}), unexpected_field_behavior="ignore")
+
+
+class _NotCleanError(Exception):
+    pass
+
+
+def clean_count(file: File, settings: Settings) -> int | None:
+    """Return the number of records of a clean file, and None for any other file."""
+    # Spark goes by a name's ending. Hadoop cannot open a local name with a colon.
+    if compression_of(file) != _ENDINGS.get(file.path.suffix) or ":" in file.path.name:
+        return None
+    if file.path.suffix.lower() in (".gz", ".gzip", ".bz2") and file.path.suffix not in _ENDINGS:
+        return None
+    try:
+        count_in: Callable[[bytes, list[bytes]], int]
+        header_lines = 0
+        if settings.format == "csv":
+            layout, _ = layout_and_lines(decoded(file, settings), settings)
+            _require(_is_plain(layout, settings))
+            count_in, header_lines = partial(_csv_count, layout), int(layout.header is not None)
+        else:
+            next(decoded(file, settings), None)
+            count_in = _json_count if settings.format == "json" else partial(_text_count, settings)
+        return sum(count_in(block, lines) for block, lines in _blocks(file, settings)) - header_lines
+    except (_NotCleanError, BrokenFileError, UnicodeDecodeError, pa.ArrowException):
+        return None
+
+
+def _require(condition: object) -> None:
+    if not condition:
+        raise _NotCleanError
+
+
+def _blocks(file: File, settings: Settings) -> Iterator[tuple[bytes, list[bytes]]]:
+    """Blocks of whole, short lines of UTF-8, each with these lines."""
+    given = settings.option("linesep") if settings.format == "text" else None
+    line_end = (given or "\n").encode()
+    is_whole = settings.is_on("wholetext")
+    rest, is_first = bytearray(), True
+    chunks = unpacked(file)
+    while True:
+        for chunk in chunks:
+            rest += chunk
+            if len(rest) > _BLOCK_SIZE:
+                break
+        if not rest:
+            return
+        if is_first:
+            _require(encoding_of(bytes(rest[:4]), settings) == "utf-8")
+            _require(not is_whole or len(rest) <= _BLOCK_SIZE)
+            _require(not (rest.startswith(_BOM) and (is_whole or given)))
+            rest, is_first = rest.removeprefix(_BOM), False
+        if is_whole:
+            block, rest = bytes(rest), bytearray()
+        else:
+            end = rest.rfind(line_end)
+            _require(end >= 0)
+            block, rest = bytes(rest[:end]), rest[end + len(line_end) :]
+        if not is_whole and not given and b"\r" in block:
+            block = block.replace(b"\r\n", b"\n").removesuffix(b"\r")
+            _require(b"\r" not in block)
+        _require(block.isascii() or "\n\ufeff" not in block.decode())
+        lines = [block] if is_whole else block.split(line_end)
+        _require(len(block) <= settings.max_record_size or max(map(len, lines)) <= settings.max_record_size)
+        yield block, lines
+
+
+def _json_count(block: bytes, lines: list[bytes]) -> int:
+    """Each line must be one valid object."""
+    _require(block[:1] == b"{" and block[-1:] == b"}" and block.count(b"}\n{") == len(lines) - 1)
+    if max(map(len, lines)) > 2 * MAX_DEPTH:
+        _require(all(line.count(b"{") + line.count(b"[") <= MAX_DEPTH for line in lines))
+    at_once = arrow_json.ReadOptions(use_threads=False, block_size=len(block) + 1)
+    _require(arrow_json.read_json(pa.BufferReader(block), at_once, _VALIDATE_ONLY).num_rows == len(lines))
+    return len(lines)
+
+
+def _text_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:
+    _require(not (settings.splits and _ENVELOPES.search(block)))
+    return sum(1 for line in lines if line.strip(b" \t"))
+
+
+def _is_plain(layout: Layout, settings: Settings) -> bool:
+    """Whether the header is the first line, and the options alone describe the file."""
+    return (
+        layout.fault is None
+        and layout.dialect == given_dialect(settings)
+        and layout.first_line == (2 if layout.header else 1)
+        and not other_spellings(layout.names, settings)
+        and (layout.dialect.separator + layout.dialect.quote).isascii()
+        and len(layout.dialect.separator) == 1
+        # Spark's parser refuses rows of very many columns.
+        and len(layout.names) < 10_000
+    )
+
+
+def _csv_count(layout: Layout, block: bytes, lines: list[bytes]) -> int:
+    """Each line must be a full row, and no cell may contain a quote."""
+    dialect = layout.dialect
+    separator, quote = dialect.separator.encode(), dialect.quote.encode()
+    _require(not dialect.comment or b"\n" + dialect.comment.encode() not in b"\n" + block)
+    _require(layout.header is None or layout.header.text.encode() not in lines[1:])
+    _require(not re.search(b"\n[ \t%s]*\n" % re.escape(separator + quote), b"\n%s\n" % block))
+    if quote and quote in block:
+        _require(
+            b"\\" not in block and (dialect.escape == dialect.quote or dialect.escape.encode() not in block)
+        )
+        signs = {b"s": re.escape(separator), b"q": re.escape(quote)}
+        block = re.sub(rb"%(q)s(?<![^%(s)s\n]%(q)s)[^%(q)s\n]*+%(q)s(?![^%(s)s\n])" % signs, b"", block)
+        _require(quote not in block)
+        lines = block.split(b"\n")
+    _require({line.count(separator) for line in lines} == {len(layout.names) - 1})
+    return len(lines)

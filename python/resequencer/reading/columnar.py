@@ -1,0 +1,107 @@
+"""Parquet files with times in nanoseconds, which Spark refuses, and the headers of Avro files."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any, BinaryIO
+
+import pyarrow as pa
+import pyarrow.parquet as pq
+from pyspark.errors import PySparkException
+from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema
+from pyspark.sql.types import StructType
+
+from resequencer.reading.content import File
+
+_SYNC_SIZE = 16
+
+
+def has_values(file: File, column: str) -> bool:
+    """Return whether the statistics of a Parquet file show a value in the column."""
+    try:
+        with file.opened() as stream:
+            group = pq.read_metadata(stream).row_group(0)
+    except (pa.ArrowException, OSError, IndexError):
+        return False
+    chunks = (group.column(number) for number in range(group.num_columns))
+    return any(
+        chunk.path_in_schema.lower() == column and chunk.is_stats_set and chunk.statistics.num_values > 0
+        for chunk in chunks
+    )
+
+
+def nanosecond_schema(file: File) -> str | None:
+    """Return Spark's schema, as JSON, of a sound Parquet file with times in nanoseconds. Otherwise None."""
+    try:
+        with file.opened() as stream:
+            parquet = pq.ParquetFile(stream)
+            types = [json.loads(column.logical_type.to_json()) for column in parquet.schema]
+            if not any((one["Type"], one.get("timeUnit")) == ("Timestamp", "nanoseconds") for one in types):
+                return None
+            fields = [field.with_type(_as_in_spark(field.type)) for field in parquet.schema_arrow]
+        schema: str = from_arrow_schema(pa.schema(fields), prefer_timestamp_ntz=True).toNullable().json()
+        for _ in parquet_rows(file, schema):
+            pass
+    except (pa.ArrowException, PySparkException, OSError, ValueError):
+        return None
+    return schema
+
+
+def _as_in_spark(type_: Any) -> Any:
+    """The type that Spark's own Parquet reader gives a column."""
+    if type_ == pa.uint64():
+        return pa.decimal128(20, 0)
+    if pa.types.is_unsigned_integer(type_) or pa.types.is_duration(type_):
+        return pa.int64()
+    return pa.string() if pa.types.is_null(type_) else type_
+
+
+def parquet_rows(file: File, schema: str) -> Iterator[Any]:
+    """Yield the rows as Arrow arrays of structs. Digits behind the microseconds are cut."""
+    wanted = to_arrow_schema(StructType.fromJson(json.loads(schema)))
+    with file.opened() as stream:
+        for batch in pq.ParquetFile(stream).iter_batches(batch_size=2000):
+            columns = [one.cast(field.type, safe=False) for one, field in zip(batch, wanted, strict=True)]
+            yield pa.StructArray.from_arrays(columns, fields=list(wanted))
+
+
+def avro_schema(file: File) -> bytes | None:
+    """Return the schema in an Avro file's header, or None if the file is not whole.
+
+    Spark takes a truncated file for a shorter one. A whole file ends with the sync marker of its header.
+    """
+    with file.opened() as stream:
+        try:
+            if stream.read(4) != b"Obj\x01":
+                return None
+            metadata = {}
+            while count := _long(stream):
+                if count < 0:
+                    _long(stream)  # the size of the block
+                for _ in range(abs(count)):
+                    name = _bytes(stream, file)
+                    metadata[name] = _bytes(stream, file)
+        except ValueError:
+            return None
+        marker = stream.read(_SYNC_SIZE)
+        stream.seek(max(0, file.size - _SYNC_SIZE))
+        return metadata.get(b"avro.schema") if stream.read(_SYNC_SIZE) == marker else None
+
+
+def _long(stream: BinaryIO) -> int:
+    """Avro's zigzag number."""
+    value = 0
+    for shift in range(0, 70, 7):
+        (byte,) = stream.read(1)
+        value |= (byte & 0x7F) << shift
+        if byte < 0x80:
+            return (value >> 1) ^ -(value & 1)
+    raise ValueError("the number has no end")
+
+
+def _bytes(stream: BinaryIO, file: File) -> bytes:
+    size = _long(stream)
+    if not 0 <= size <= file.size:
+        raise ValueError("the size does not fit the file")
+    return stream.read(size)

@@ -1,0 +1,169 @@
+"""A file's content as a stream: its bytes, unpacked and decoded."""
+
+from __future__ import annotations
+
+import bz2
+import codecs
+import gzip
+import io
+import re
+import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from itertools import chain
+from pathlib import Path
+from typing import Any, BinaryIO
+from urllib.parse import unquote, urlsplit
+
+from resequencer.reading.model import Settings
+
+CHUNK_SIZE = 1 << 16
+UNDECODED = re.compile("[\ud800-\udfff]")
+"""Stands in a text for a byte that its encoding does not have."""
+
+_COMPRESSIONS = {
+    "gzip": re.compile(rb"\x1f(?:\x8b|\Z)"),
+    "bzip2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)"),
+}
+_NO_TEXT = {
+    b"PK\x03\x04": "a zip archive or an Excel workbook. Fix: unpack it, or save it as CSV",
+    b"PAR1\x15": "a Parquet file. Fix: set format: parquet",
+    b"Obj\x01": "an Avro file. Fix: set format: avro",
+    b"\x28\xb5\x2f\xfd": "compressed with Zstandard. Fix: compress it with gzip",
+}
+# By the byte order mark, or by the zero bytes of two first characters. UTF-32 begins like UTF-16.
+_ENCODINGS = {
+    "utf-32-le": re.compile(rb"\xff\xfe\0\0"),
+    "utf-32-be": re.compile(rb"\0\0\xfe\xff"),
+    "utf-16-le": re.compile(rb"\xff\xfe|(?:[\t-~]\0){2}"),
+    "utf-16-be": re.compile(rb"\xfe\xff|(?:\0[\t-~]){2}"),
+}
+
+
+class StorageError(Exception):
+    """The storage does not hand out the bytes that were listed."""
+
+
+class BrokenFileError(Exception):
+    """The content cannot be read from here on. The message names the cause."""
+
+
+@dataclass(frozen=True)
+class File:
+    """A file as Spark has listed it. Bytes that were appended since then are not read."""
+
+    url: str
+    size: int
+    content: bytes | None = None
+    """The bytes of a file in remote storage, which Spark has fetched."""
+
+    @property
+    def path(self) -> Path:
+        """The path without scheme and host."""
+        return Path(unquote(urlsplit(self.url).path))
+
+    @contextmanager
+    def opened(self) -> Iterator[BinaryIO]:
+        """Open the whole file."""
+        try:
+            stream: BinaryIO = self.path.open("rb") if self.content is None else io.BytesIO(self.content)
+        except OSError as error:
+            raise StorageError(f"{self.url}: {error}") from error
+        with stream:
+            yield stream
+
+    def chunks(self) -> Iterator[bytes]:
+        """Yield the stored bytes."""
+        with self.opened() as stream:
+            listed = _Listed(stream, self)
+            yield from iter(lambda: listed.read(CHUNK_SIZE), b"")
+
+    def head(self) -> bytes:
+        """Return the first stored bytes."""
+        with self.opened() as stream:
+            return _Listed(stream, self).read(16)
+
+    def checksum(self) -> int:
+        """Return the CRC-32 of the stored bytes."""
+        checksum = 0
+        for chunk in self.chunks():
+            checksum = zlib.crc32(chunk, checksum)
+        return checksum
+
+
+class _Listed(io.RawIOBase):
+    """Ends at the listed size. Its errors are no OSError, which stands for broken compression."""
+
+    def __init__(self, stream: BinaryIO, file: File) -> None:
+        self._stream, self._url, self._left = stream, file.url, file.size
+
+    def read(self, size: int = -1) -> bytes:
+        wanted = self._left if size < 0 else min(size, self._left)
+        try:
+            chunk = self._stream.read(wanted)
+        except OSError as error:
+            raise StorageError(f"{self._url}: {error}") from error
+        if len(chunk) < wanted:
+            raise StorageError(f"{self._url} has become shorter")
+        self._left -= wanted
+        return chunk
+
+
+def compression_of(file: File) -> str | None:
+    """Return `gzip`, `bzip2` or None, by the file's first bytes."""
+    head = file.head()
+    return next((name for name, magic in _COMPRESSIONS.items() if magic.match(head)), None)
+
+
+def unpacked(file: File) -> Iterator[bytes]:
+    """Yield the bytes without their compression. Raises BrokenFileError after all that can be read."""
+    compression = compression_of(file)
+    if compression is None:
+        yield from file.chunks()
+        return
+    with file.opened() as stream:
+        listed: Any = _Listed(stream, file)
+        packed = gzip.GzipFile(fileobj=listed) if compression == "gzip" else bz2.BZ2File(listed)
+        try:
+            # `read` would drop the bytes that it has unpacked when it meets a fault.
+            yield from iter(lambda: packed.read1(CHUNK_SIZE), b"")
+        except (EOFError, OSError, zlib.error) as error:
+            state = "truncated" if isinstance(error, EOFError) else "corrupt"
+            raise BrokenFileError(f"its {compression} data is {state}") from error
+
+
+def encoding_of(head: bytes, settings: Settings) -> str:
+    """Return Python's name of the encoding: the option, else what the first bytes show, else UTF-8."""
+    shown = next((name for name, start in _ENCODINGS.items() if start.match(head)), "utf-8")
+    given = codecs.lookup(settings.option("encoding", "charset") or shown).name
+    if given in ("utf-16", "utf-32"):
+        return shown if shown.startswith(given) else f"{given}-be"
+    return given
+
+
+def decoded(file: File, settings: Settings) -> Iterator[str]:
+    """Yield the text in chunks that are not empty, without a byte order mark."""
+    chunks = unpacked(file)
+    head = next(chunks, b"")
+    while len(head) < 8 and (more := next(chunks, None)):
+        head += more
+    for magic, what in _NO_TEXT.items():
+        if head.startswith(magic):
+            raise BrokenFileError(f"it is {what}")
+    decoder = codecs.getincrementaldecoder(encoding_of(head, settings))("resequencer.keep")
+    texts = filter(None, map(decoder.decode, chain([head], chunks)))
+    if first := next(texts, "").removeprefix("\ufeff"):
+        yield first
+    yield from texts
+    if rest := decoder.decode(b"", final=True):
+        yield rest
+
+
+def _keep_bytes(error: UnicodeError) -> tuple[str, int]:
+    """Like `surrogateescape`, which refuses the bytes below 128 that wide encodings have."""
+    assert isinstance(error, UnicodeDecodeError)
+    return "".join(chr(0xDC80 | byte) for byte in error.object[error.start : error.end]), error.end
+
+
+codecs.register_error("resequencer.keep", _keep_bytes)

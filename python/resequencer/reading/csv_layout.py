@@ -1,0 +1,133 @@
+"""Finds a CSV file's separator, header and column names in its first lines."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from resequencer.reading.content import UNDECODED
+from resequencer.reading.csv_rows import Dialect, Row, rows_of
+from resequencer.reading.lines import Line
+from resequencer.reading.model import Settings, plain_name
+
+HEAD_LINES = 50
+"""The header must stand within so many lines."""
+
+_SEPARATORS = (",", ";", "\t", "|")
+_SEPARATOR_LINE = re.compile(r'"?sep=(.)"?[,;\t]*', re.IGNORECASE)
+_SPARK_SPELLINGS = {
+    r"\t": "\t",
+    r"\\": "\\",
+    r"\u0000": "\0",
+    r"\"": '"',
+    r"\'": "'",
+    r"\b": "\b",
+    r"\f": "\f",
+}
+
+
+@dataclass(frozen=True)
+class Layout:
+    """What a CSV file's first lines show."""
+
+    dialect: Dialect
+    names: Sequence[str]
+    first_line: int = 1
+    """The number of the first line that may be a record."""
+    header: Row | None = None
+    fault: str | None = None
+    """Why no line can be read."""
+
+
+def given_dialect(settings: Settings) -> Dialect:
+    """Return the dialect of the options, with RFC 4180 for those that are not set."""
+    separator = settings.option("sep", "delimiter") or ","
+    quote = settings.options.get("quote", '"').strip("\0")
+    return Dialect(
+        separator=_SPARK_SPELLINGS.get(separator, separator),
+        quote=quote,
+        escape=settings.options.get("escape", "").strip("\0") or quote,
+        skips_blanks=settings.is_on("ignoreleadingwhitespace"),
+        comment=settings.options.get("comment", "").strip("\0"),
+    )
+
+
+def layout_of(head: Sequence[Line], settings: Settings) -> Layout:
+    """Return the layout under which the first lines have the most of the expected columns."""
+    given = given_dialect(settings)
+    named = _SEPARATOR_LINE.fullmatch(head[0][1]) if head else None
+    if named:
+        head = head[1:]
+    if settings.option("sep", "delimiter"):
+        separators: Sequence[str] = [given.separator]
+    else:
+        separators = [named[1]] if named and named[1] != given.quote else _SEPARATORS
+    tables = {}
+    for separator in separators:
+        dialect = replace(given, separator=separator)
+        rows = rows_of(iter(head), dialect, settings.max_record_size)
+        tables[dialect] = [row for row in rows if row.fault or "".join(row.cells).strip()]
+    first_line = 2 if named else 1
+    if settings.options.get("header", "true").lower() != "true":
+        return _without_header(tables, first_line, settings)
+    return _with_header(tables, first_line, settings)
+
+
+def _without_header(tables: dict[Dialect, list[Row]], first_line: int, settings: Settings) -> Layout:
+    def width(dialect: Dialect) -> int:
+        widths = Counter(len(row.cells) for row in tables[dialect] if not row.fault)
+        return widths.most_common(1)[0][0] if widths else 0
+
+    fitting = (dialect for dialect in tables if width(dialect) == len(settings.declared) > 0)
+    dialect = next(fitting, None) or next((one for one in tables if width(one) > 1), next(iter(tables)))
+    return Layout(dialect, settings.declared or column_names([""] * width(dialect)), first_line)
+
+
+def _with_header(tables: dict[Dialect, list[Row]], first_line: int, settings: Settings) -> Layout:
+    expected = {plain_name(name) for name in (*settings.unmapped, *settings.mapped, *settings.declared)}
+    candidates = []
+    for dialect, rows in tables.items():
+        is_below_titles = True
+        for row in rows:
+            known = len(expected & {plain_name(cell.strip().strip(dialect.quote)) for cell in row.cells})
+            # One known name may be a record's text, or the name of a group of columns.
+            if known > 1 or (known and is_below_titles):
+                candidates.append(((min(known, 2), -row.line, known), dialect, row))
+            is_below_titles = is_below_titles and sum(map(bool, row.cells)) < 2
+    if candidates:
+        _, dialect, header = max(candidates, key=lambda candidate: candidate[0])
+        return _below(header, dialect, settings)
+    dialect = max(tables, key=lambda one: len(tables[one][0].cells) if tables[one] else 0)
+    if not tables[dialect]:
+        return Layout(dialect, [], first_line, fault=f"the first {HEAD_LINES} lines have no header")
+    first = tables[dialect][0]
+    if "header" in settings.options or "_raw" in settings.mapped or not expected:
+        return _below(first, dialect, settings)
+    if first.text.lstrip().startswith(("{", "[")):
+        return Layout(dialect, [], first_line, fault="the file looks like JSON. Fix: set format: json")
+    fault = (
+        f"the file has no header with a known column. Its first line is: {first.text[:200]}. Fix: map its"
+        " columns in resequencer__columns; for a file without a header, set options.header: false and schema"
+    )
+    return Layout(dialect, [], first_line, fault=fault)
+
+
+def _below(header: Row, dialect: Dialect, settings: Settings) -> Layout:
+    """The layout of the rows below a header. A blank after each of its separators is part of the dialect."""
+    has_blanks = len(header.cells) > 1 and all(cell.startswith(" ") for cell in header.cells[1:])
+    if has_blanks and "ignoreleadingwhitespace" not in settings.options:
+        dialect = replace(dialect, skips_blanks=True)
+        header = next(rows_of(iter([(header.line, header.text, "\n")]), dialect, len(header.text)))
+    return Layout(dialect, column_names(header.cells), header.line + 1 + header.text.count("\n"), header)
+
+
+def column_names(cells: Sequence[str]) -> list[str]:
+    """Return the names of a header. An empty or repeated name gets its place, as in Spark."""
+    names = [UNDECODED.sub("\ufffd", cell.strip()) for cell in cells]
+    counts = Counter(name.lower() for name in names)
+    return [
+        f"_c{place}" if not name else f"{name}{place}" if counts[name.lower()] > 1 else name
+        for place, name in enumerate(names)
+    ]

@@ -1,0 +1,150 @@
+"""Splits CSV into rows of cells, with Python's `csv` module. A bad row does not swallow the next ones."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections import deque
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from typing import NamedTuple
+
+from resequencer.reading.lines import Line
+
+# The `csv` module takes separators of one character. This noncharacter stands for a longer one.
+_LONG_SEPARATOR = "\uffff"
+_UNCLOSED = "unexpected end of data"
+
+
+@dataclass(frozen=True)
+class Dialect:
+    """How a CSV file writes its cells."""
+
+    separator: str = ","
+    quote: str = '"'
+    """Empty if cells are never quoted."""
+    escape: str = '"'
+    """Stands before a quote within quotes: the quote itself in RFC 4180, a backslash in Spark's files."""
+    skips_blanks: bool = False
+    """Blanks after a separator are no part of the cell."""
+    comment: str = ""
+
+    @cached_property
+    def _escaped_cell(self) -> re.Pattern[str]:
+        separator, quote, escape = map(re.escape, (self.separator, self.quote, self.escape))
+        start = f"(?:^|(?<={separator})){' *' if self.skips_blanks else ''}{quote}"
+        return re.compile(f"({start})((?:[^{quote}{escape}]++|{escape}.?)*)({quote}{{0,2}})", re.DOTALL)
+
+    def in_rfc_4180(self, line: str, is_in_quotes: bool) -> str:
+        """Return a line of a dialect with an escape character, with doubled quotes instead."""
+        escaped = re.compile(f"{re.escape(self.escape)}([{re.escape(self.escape + self.quote)}])")
+
+        def doubled(cell: re.Match[str]) -> str:
+            text = escaped.sub(r"\1", cell[2]).replace(self.quote, 2 * self.quote)
+            # A doubled quote is a fault in this dialect. With a character between them, `csv` says so.
+            return cell[1] + text + "?".join(cell[3])
+
+        before = self.quote if is_in_quotes else ""
+        return self._escaped_cell.sub(doubled, before + line)[len(before) :]
+
+
+class Row(NamedTuple):
+    """A row's first line number, its text, and its cells or its fault."""
+
+    line: int
+    text: str
+    cells: list[str]
+    fault: str | None
+    is_open: bool
+
+
+def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int) -> Iterator[Row]:
+    """Yield the rows. A row that is longer than the limit has no cells."""
+    csv.field_size_limit(2**31 - 1)
+    feed = _Feed(lines, dialect, limit)
+    reader = csv.reader(
+        feed,
+        delimiter=dialect.separator if len(dialect.separator) == 1 else _LONG_SEPARATOR,
+        quotechar=dialect.quote or None,
+        quoting=csv.QUOTE_MINIMAL if dialect.quote else csv.QUOTE_NONE,
+        skipinitialspace=dialect.skips_blanks,
+        strict=True,
+    )
+    while first := feed.begin_row():
+        number, text, end = first
+        if dialect.comment and text.startswith(dialect.comment):
+            continue
+        if len(text) > limit:
+            yield Row(number, text, [], None, not end)
+            continue
+        try:
+            cells = next(reader)
+        except csv.Error as error:
+            yield feed.faulty_row(str(error))
+            continue
+        if len(feed.taken) > 1:
+            text, end = feed.text(), feed.taken[-1][2]
+        if len(dialect.separator) > 1:
+            cells = [cell.replace(_LONG_SEPARATOR, dialect.separator) for cell in cells]
+        yield Row(number, text, cells, None, not end)
+
+
+class _Feed:
+    """Gives `csv.reader` the lines of one row, and takes them back after a fault."""
+
+    def __init__(self, lines: Iterator[Line], dialect: Dialect, limit: int) -> None:
+        self._lines, self._dialect, self._limit = lines, dialect, limit
+        self._again: deque[Line] = deque()
+        self._is_first, self._is_at_end, self._size = True, False, 0
+        # Lines within a faulty row are rows of one line. Otherwise each could scan the whole file again.
+        self._single_before = 0
+        self.taken: list[Line] = []
+
+    def begin_row(self) -> Line | None:
+        line = self._next_line()
+        self.taken, self._is_first, self._size = [line] if line else [], True, 0
+        return line
+
+    def _next_line(self) -> Line | None:
+        return self._again.popleft() if self._again else next(self._lines, None)
+
+    def __iter__(self) -> _Feed:
+        return self
+
+    def __next__(self) -> str:
+        if not self._is_first:
+            if self.taken[0][0] < self._single_before or self._size > self._limit:
+                raise StopIteration
+            line = self._next_line()
+            if line is None:
+                self._is_at_end = True
+                raise StopIteration
+            self.taken.append(line)
+        _, text, end = self.taken[-1]
+        dialect = self._dialect
+        self._size += len(text) + len(end)
+        if dialect.quote and dialect.escape != dialect.quote:
+            text = dialect.in_rfc_4180(text, is_in_quotes=not self._is_first)
+        if len(dialect.separator) > 1:
+            text = text.replace(dialect.separator, _LONG_SEPARATOR)
+        self._is_first = False
+        return text + end
+
+    def text(self) -> str:
+        return "".join(text + end for _, text, end in self.taken[:-1]) + self.taken[-1][1]
+
+    def faulty_row(self, error: str) -> Row:
+        """Only the first line is faulty. The lines after it are read again."""
+        (number, text, end), *others = self.taken
+        self._again.extendleft(reversed(others))
+        self._single_before = max(self._single_before, self.taken[-1][0])
+        if error == _UNCLOSED and self._size > self._limit:
+            fault = f"a quoted cell does not end within {self._limit:,} characters (max_record_size)"
+        elif error == _UNCLOSED or others:
+            fault = "a quoted cell has no closing quote"
+        else:
+            fault = (
+                "text follows a closing quote. Fix: write a quote within quotes twice, or set options.escape"
+            )
+        return Row(number, text, [], fault, not end or self._is_at_end)

@@ -1,0 +1,252 @@
+"""The records of a JSON file: objects in lines, in arrays, indented, or with nothing between them.
+
+Python's `json` module finds where each object ends. A record keeps its text, so its numbers stay exact.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import sys
+from collections.abc import Iterable, Iterator
+from itertools import accumulate
+from typing import Any
+
+from resequencer.reading.content import BrokenFileError
+from resequencer.reading.model import SHOWN_SIZE, Record, Settings, other_spellings, too_long
+
+MAX_DEPTH = 990
+MAX_TEXT_SIZE = 20_000_000
+"""Spark's JSON parser has these two limits."""
+
+# Groups are atomic and not possessive, because Python before 3.11.5 matches possessive groups wrongly.
+_STRING = r'"(?>(?:[^"\\\r\n]++|\\[^\r\n])*)"'
+_BETWEEN = re.compile(r"[ \t\r\n,\ufeff]*+")
+_IN_STRING = re.compile(r'(?:[^"\\\r\n]++|\\[^\r\n]|\\(?=[\r\n]))*')
+_TO_BRACKET = re.compile(rf'(?:[^"{{}}\[\]\r\n]++|{_STRING})*')
+_TO_LINE_END = re.compile(r"[^\r\n]*+")
+_ARRAY_OF_RECORDS = re.compile(r"\[\s*+(?:[{\]]|null|\Z)")
+# Anything else after an object shows that its text is damaged, and that the object is only a part of it.
+_AFTER_RECORD = re.compile(r"[ \t]*+,?[ \t]*+(?:[{\[\]\r\n]|null|(?:n|nu|nul)?\Z)")
+_AFTER_ELEMENT = re.compile(rf"[ \t]*+,(?!\s*+{_STRING}\s*+:)")
+_SCALAR = re.compile(rf'(?>(?:[^",{{}}\[\]\r\n]++|{_STRING})+)(?=[,\]\r\n])')
+_OPENING_LINE = re.compile(r"\{[ \t]*[\r\n]")
+_LAST_WORD = re.compile(r"[\w.+\\-]*\Z")
+_MEMBER = re.compile(rf"\s*[{{,]\s*({_STRING})\s*:\s*")
+_NO_BRACKET = re.compile(rf'(?:[^"{{}}\[\]]++|{_STRING})+')
+_LOOKAHEAD = 256
+_decode = json.JSONDecoder().raw_decode
+
+
+def json_records(chunks: Iterable[str], settings: Settings) -> Iterator[Record]:
+    """Yield each object, and each stretch of text that is none. A `null` is a tombstone, and no record."""
+    sys.setrecursionlimit(max(sys.getrecursionlimit(), 2 * MAX_DEPTH))
+    text = _Window(iter(chunks), settings.max_record_size)
+    while first := text.begin_record():
+        if first == "{" and (value := _whole_object(text)) is not None:
+            yield _record(text, value, settings)
+        elif first == "[" and not text.is_in_array and _ARRAY_OF_RECORDS.match(text.buffer, text.at):
+            text.is_in_array, text.at = True, text.at + 1
+        elif first == "]" and text.is_in_array:
+            text.is_in_array, text.at = False, text.at + 1
+        elif text.buffer.startswith("null", text.at) and text.ends_record(text.at + 4):
+            text.at += 4
+        else:
+            record = _faulty_record(text, settings)
+            if record.is_open and text.error:
+                break
+            text.is_in_array = text.is_in_array and not record.is_open
+            yield record
+    if text.error:
+        raise text.error
+    if text.is_in_array:
+        fault = "the file ends within a JSON array, so records may be missing"
+        yield Record("[", fault=fault, line=text.line(), is_readable=False, is_open=True)
+
+
+class _Window:
+    """The part of a text that is being read. `start` is where the current record begins."""
+
+    def __init__(self, chunks: Iterator[str], limit: int) -> None:
+        self._chunks, self.limit, self._lines_before = chunks, limit, 0
+        self.buffer, self.start, self.at, self.indent = "", 0, 0, 0
+        self.is_in_array = self.is_at_end = False
+        self.cut_text: str | None = None
+        """The start of a record that is too long to keep."""
+        self.error: BrokenFileError | None = None
+
+    def grow(self) -> bool:
+        """Drop what has been read, and double the rest. Return False at the end of the text."""
+        more, size = [], 0
+        try:
+            for chunk in self._chunks:
+                more.append(chunk)
+                size += len(chunk)
+                if size > len(self.buffer) - self.start:
+                    break
+        except BrokenFileError as error:
+            self.error = error
+        self.is_at_end = not more
+        if more:
+            if self.at - self.start > self.limit:
+                self.cut_text = self.cut_text or self.buffer[self.start : self.start + SHOWN_SIZE]
+                self.start = self.at
+            self._lines_before += self.buffer.count("\n", 0, self.start)
+            self.buffer = "".join([self.buffer[self.start :], *more])
+            self.at, self.start = self.at - self.start, 0
+        return bool(more)
+
+    def skip(self, pattern: re.Pattern[str]) -> str:
+        """Move past a repeated pattern. Return the next character, or nothing at the end."""
+        while True:
+            self.at = pattern.match(self.buffer, self.at).end()  # type: ignore[union-attr]
+            if self.at + _LOOKAHEAD < len(self.buffer) or not self.grow():
+                return self.buffer[self.at : self.at + 1]
+
+    def begin_record(self) -> str:
+        self.start = self.at
+        first = self.skip(_BETWEEN)
+        line_end = self.buffer.rfind("\n", self.start, self.at)
+        self.indent = self.at - line_end - 1 if line_end >= 0 else 0
+        self.start, self.cut_text = self.at, None
+        return first
+
+    def ends_record(self, at: int) -> bool:
+        is_element = self.is_in_array and _AFTER_ELEMENT.match(self.buffer, at)
+        return bool(is_element or _AFTER_RECORD.match(self.buffer, at))
+
+    def line(self) -> int:
+        return self._lines_before + self.buffer.count("\n", 0, self.start) + 1
+
+
+def _whole_object(text: _Window) -> dict[str, Any] | None:
+    """Move past the object that begins here, if it is valid."""
+    while True:
+        value = None
+        try:
+            value, end = _decode(text.buffer, text.at)
+        except json.JSONDecodeError as error:
+            end = len(text.buffer) if error.msg.startswith("Unterminated") else error.pos
+        except (ValueError, RecursionError):
+            return None
+        may_go_on = end + _LOOKAHEAD >= len(text.buffer) and end - text.at <= text.limit
+        if not (may_go_on and text.grow()):
+            break
+    if value is None or not text.ends_record(end):
+        return None
+    text.at = end
+    return value  # type: ignore[no-any-return]
+
+
+def _record(text: _Window, value: dict[str, Any], settings: Settings) -> Record:
+    record = text.buffer[text.start : text.at]
+    fault = None
+    if len(record) > settings.max_record_size:
+        return too_long(record, text.line(), settings)
+    if len(record) > 2 * MAX_DEPTH and _is_too_deep(record):
+        return _too_deep(record, text.line())
+    if len(record) > MAX_TEXT_SIZE:
+        fault = f"the record has a text of more than {MAX_TEXT_SIZE:,} characters, which Spark cannot read"
+    spellings = {} if settings.splits else other_spellings(value, settings)
+    fields = None
+    if spellings:
+        members = dict(_members(record))
+        fields = record[:-1] + "".join(f',"{name}":{members[own]}' for name, own in spellings.items()) + "}"
+    return Record(record, fields, fault, text.line() if fault or not record.isascii() else None)
+
+
+def _members(record: str) -> Iterator[tuple[str, str]]:
+    """The names of a valid object, each with the text of its value."""
+    at = 0
+    while member := _MEMBER.match(record, at):
+        at = _decode(record, member.end())[1]
+        yield json.loads(member[1]), record[member.end() : at]
+
+
+def _is_too_deep(record: str) -> bool:
+    if record.count("{") + record.count("[") <= MAX_DEPTH:
+        return False
+    steps = (1 if bracket in "{[" else -1 for bracket in _NO_BRACKET.sub("", record))
+    return max(accumulate(steps), default=0) > MAX_DEPTH
+
+
+def _too_deep(record: str, line: int) -> Record:
+    fault = f"the record is nested more than {MAX_DEPTH} levels deep, which Spark cannot read"
+    return Record(record, fault=fault, line=line, is_readable=False)
+
+
+def _faulty_record(text: _Window, settings: Settings) -> Record:
+    line, first = text.line(), text.buffer[text.at]
+    is_open = (_skip_unfinished(text) or _skip_faulty(text)) and (first in "{[n" or text.is_in_array)
+    record = text.cut_text or text.buffer[text.start : text.at].rstrip("\r\n")
+    if text.cut_text or len(record) > settings.max_record_size:
+        return too_long(record, line, settings)._replace(is_open=is_open)
+    cause = "it is not a JSON object. Fix: if the file is CSV or plain text, set format"
+    if first == "{":
+        try:
+            json.loads(record)
+        except json.JSONDecodeError as error:
+            line += error.lineno - 1
+            cause = f"{error.msg.removesuffix(' at')} at column {error.colno}"
+        except ValueError:
+            cause = "a number has too many digits"
+        except RecursionError:
+            return _too_deep(record, line)._replace(is_open=is_open)
+    return Record(record, fault=f"the record cannot be read as json: {cause}", line=line, is_open=is_open)
+
+
+def _skip_unfinished(text: _Window) -> bool:
+    """Move past an indented object that is valid as far as the text goes. Return whether it is one."""
+    if not text.is_at_end or not _OPENING_LINE.match(text.buffer, text.at):
+        return False
+    try:
+        _decode(text.buffer, text.at)
+    except json.JSONDecodeError as error:
+        if error.msg.startswith("Unterminated") or _LAST_WORD.match(text.buffer, error.pos):
+            text.at = len(text.buffer)
+    except (ValueError, RecursionError):
+        pass
+    return text.at == len(text.buffer)
+
+
+def _skip_faulty(text: _Window) -> bool:
+    """Move past an invalid record: to its closing bracket, or else to the end of its lines.
+
+    Return whether the text ends before the record does.
+    """
+    if text.is_in_array and (scalar := _SCALAR.match(text.buffer, text.at)):
+        text.at = scalar.end()
+        return False
+    depth, is_indented = 0, False
+    while found := text.skip(_TO_BRACKET):
+        if found in "\r\n":
+            is_indented = is_indented or text.buffer[text.start : text.at].rstrip() in ("{", "[")
+            if not depth or not _goes_on(text, is_indented):
+                return False
+            is_indented = True
+            continue
+        text.at += 1
+        if found == '"':
+            after = text.skip(_IN_STRING)
+            text.at += after in ('"', "\\")
+        elif found in "{[":
+            depth += 1
+        elif depth > 1:
+            depth -= 1
+        elif depth and text.ends_record(text.at):
+            return False
+        else:
+            return not text.skip(_TO_LINE_END)
+    return True
+
+
+def _goes_on(text: _Window, is_indented: bool) -> bool:
+    """Whether the next line belongs to the same record. If so, move to it."""
+    following = re.match(r"[\r\n]++([ \t]*+)(.)", text.buffer[text.at : text.at + _LOOKAHEAD])
+    if following is None:
+        return False
+    is_deeper = len(following[1]) > text.indent
+    if (is_indented and (is_deeper or following[2] in '"}]')) or (is_deeper and following[2] == '"'):
+        text.at += following.start(2)
+        return True
+    return False

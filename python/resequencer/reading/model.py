@@ -1,0 +1,87 @@
+"""The settings of the readers, and the records that they return."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import NamedTuple
+
+MAX_RECORD_SIZE = 32_000_000
+SHOWN_SIZE = 1000
+"""A failure keeps so many characters of a record that is too long."""
+
+_WORD_BREAK = re.compile(r"(?<=[^\W_])[\s_-]+(?=[^\W_])")
+
+
+@dataclass(frozen=True)
+class Settings:
+    """How to read the files of one landing place."""
+
+    format: str
+    options: Mapping[str, str] = field(default_factory=dict)
+    """Spark's options, with names in lower case."""
+    declared: Sequence[str] = ()
+    """The columns of the setting `schema`."""
+    unmapped: Sequence[str] = ()
+    """Fields that are found by name. `Sequence Id` or `sequenceId` may stand for `sequence_id`."""
+    mapped: Sequence[str] = ()
+    """Names that expressions use. They help to find a header."""
+    splits: bool = False
+    """The setting `records` splits each record further."""
+    max_record_size: int = MAX_RECORD_SIZE
+    follows: bool = True
+    """A file that grows is read again, so an unfinished record can wait."""
+
+    def option(self, *names: str) -> str | None:
+        """Return the first of these options that is set."""
+        return next((self.options[name] for name in names if name in self.options), None)
+
+    def is_on(self, name: str) -> bool:
+        """Return whether an option is set to true."""
+        return self.options.get(name, "").lower() == "true"
+
+
+class Record(NamedTuple):
+    """One record of a text file."""
+
+    text: str
+    json: str | None = None
+    """Its fields as a JSON object, where the text is not that object."""
+    fault: str | None = None
+    line: int | None = None
+    """The line of the fault."""
+    is_readable: bool = True
+    """If false, the record is a failure. Otherwise Spark, which is more lenient, may still decode it."""
+    is_open: bool = False
+    """No line end follows it, so the writer may not have finished it."""
+
+
+def too_long(text: str, line: int, settings: Settings) -> Record:
+    """Return the failure of a record beyond the size limit."""
+    fault = (
+        f"the record has more than {settings.max_record_size:,} characters, and raw_record has only its start"
+        ". Fix: raise resequencer__landing.max_record_size, and Spark's memory with it"
+    )
+    return Record(text[:SHOWN_SIZE], fault=fault, line=line, is_readable=False)
+
+
+def plain_name(name: str) -> str:
+    """Return a name without case and without the breaks between its words."""
+    return _WORD_BREAK.sub("", name.strip()).lower()
+
+
+def other_spellings(names: Iterable[str], settings: Settings) -> Mapping[str, str]:
+    """Return the name that stands for each unmapped field that is missing, where exactly one does."""
+    return _other_spellings(tuple(names), tuple(settings.unmapped))
+
+
+@lru_cache(maxsize=64)
+def _other_spellings(names: tuple[str, ...], wanted: tuple[str, ...]) -> Mapping[str, str]:
+    exact = {name.lower() for name in names}
+    alike: dict[str, list[str]] = {}
+    for name in names:
+        alike.setdefault(plain_name(name), []).append(name)
+    found = {name: alike.get(plain_name(name), []) for name in wanted if name not in exact}
+    return {name: others[0] for name, others in found.items() if len(others) == 1}

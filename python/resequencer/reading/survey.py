@@ -1,0 +1,228 @@
+"""Looks at a new or changed file, and decides who reads which of its records."""
+
+from __future__ import annotations
+
+import json
+import re
+import time
+import zlib
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from typing import Literal
+
+from resequencer.reading import columnar
+from resequencer.reading.clean import clean_count
+from resequencer.reading.content import BrokenFileError, File, StorageError, decoded
+from resequencer.reading.csv_records import layout_and_lines
+from resequencer.reading.model import Record, Settings
+from resequencer.reading.records import BROKEN, records_of
+
+_SETTLE_SECONDS = 2
+_SPARK_PART = re.compile(r"part-\d{5}-[0-9a-f]{8}-")
+_CODECS_OF_SPARK = (".deflate", ".snappy", ".lz4", ".zst", ".zstd")
+
+
+@dataclass(frozen=True)
+class State:
+    """How far a file has been read. The arrivals table keeps it in the column `read_state`."""
+
+    size: int
+    checksum: int
+    count: int = 0
+    """The number of finished records that were taken in."""
+    open_records: list[int] = field(default_factory=list)
+    """The checksums of further records that were taken in although no line end followed them."""
+    waits: bool = False
+    """An unfinished record follows."""
+    is_read_by_sql: bool = False
+
+
+@dataclass(frozen=True)
+class Plan:
+    """Who reads a file, and which records."""
+
+    reader: Literal["sql", "python", "nobody"]
+    state: State
+    start: int = 0
+    stop: int = 0
+    """Python reads the records from `start` to before `stop`."""
+    escape: str | None = None
+    header: str | None = None
+    """The first line of a clean CSV file."""
+    names: Sequence[str] = ()
+    """The columns of a CSV file that Python reads."""
+    schema: str | None = None
+    """Parquet or Avro files with the same value are read together."""
+    has_time: bool = False
+    """True if a record is known to have `arrived_at`."""
+    fault: str | None = None
+    """Why the file cannot be read to its end."""
+    is_replaced: bool = False
+
+
+def survey(file: File, settings: Settings, before: State | None = None, may_wait: bool = True) -> Plan:
+    """Return the plan for a file. `before` is its state after the last run that read it.
+
+    Raises:
+        StorageError: the storage does not hand out the file.
+    """
+    state = State(file.size, file.checksum())
+    is_same = before is not None and (before.size, before.checksum) == (state.size, state.checksum)
+    if before is not None and is_same and not before.waits:
+        return Plan("nobody", before)
+    if not _is_text(file, settings):
+        return replace(_plan_for_spark(file, settings, state), is_replaced=before is not None)
+    if before is None:
+        return _plan_if_clean(file, settings, state) or _plan(file, settings, state, None, may_wait)
+    has_grown = before.size < file.size and replace(file, size=before.size).checksum() == before.checksum
+    if is_same or (has_grown and not settings.is_on("wholetext")):
+        return _plan(file, settings, state, before, may_wait)
+    return replace(_plan(file, settings, state, None, may_wait), is_replaced=True)
+
+
+def planned_records(file: File, settings: Settings, plan: Plan) -> Iterator[tuple[int, Record]]:
+    """Yield the records of a plan, each with its place in the file.
+
+    Raises:
+        StorageError: the file has changed since the plan was made.
+    """
+    for place, record in enumerate(records_of(file, settings, plan.escape)):
+        if plan.start <= place < plan.stop or _is_broken(record):
+            yield place, record
+    if file.checksum() != plan.state.checksum:
+        raise StorageError(f"{file.url} was replaced during the run. The next run reads it.")
+
+
+def _is_text(file: File, settings: Settings) -> bool:
+    """Whether the Python readers know the format, the compression and the line ends."""
+    has_usual_lines = settings.options.get("linesep", "\n") in ("\n", "\r\n", "\r")
+    is_known = settings.format == "text" or (settings.format in ("json", "csv") and has_usual_lines)
+    return is_known and file.path.suffix.lower() not in _CODECS_OF_SPARK
+
+
+def _plan_for_spark(file: File, settings: Settings, state: State) -> Plan:
+    if settings.format == "avro":
+        header = columnar.avro_schema(file)
+        if header is None:
+            return Plan("sql", state, fault=f"{BROKEN}: it is truncated, or no Avro file")
+        return Plan("sql", state, schema=str(zlib.crc32(header)))
+    if settings.format == "parquet":
+        schema = None if settings.is_on("nanosaslong") else columnar.nanosecond_schema(file)
+        has_time = columnar.has_values(file, "arrived_at")
+        return Plan("python" if schema else "sql", state, schema=schema, has_time=has_time)
+    return Plan("sql", state)
+
+
+def _plan_if_clean(file: File, settings: Settings, state: State) -> Plan | None:
+    first = next(records_of(file, settings), None)
+    if first is None or (settings.format == "json" and first.json is not None):
+        return None
+    count = clean_count(file, settings)
+    if count is None or _is_being_written(file, settle=False):
+        return None
+    header = None
+    if settings.format == "csv":
+        layout, _ = layout_and_lines(decoded(file, settings), settings)
+        header = layout.header.text if layout.header else first.text
+    state = replace(state, count=count, is_read_by_sql=True)
+    return Plan("sql", state, header=header, has_time=_has_time(first, settings))
+
+
+@dataclass
+class _Tally:
+    """What one pass over a file finds."""
+
+    finished: int = 0
+    open_records: list[int] = field(default_factory=list)
+    is_open_faulty: bool = False
+    faults: int = 0
+    has_time: bool = False
+    broken: str | None = None
+    known: int = 0
+    """So many records from the start were taken in by earlier runs."""
+
+
+def _tally(file: File, settings: Settings, escape: str | None, before: State | None) -> _Tally:
+    tally = _Tally(known=before.count if before else 0)
+    expected = dict(enumerate(before.open_records, before.count)) if before else {}
+    for place, record in enumerate(records_of(file, settings, escape)):
+        if record.fault:
+            tally.faults += 1
+            if _is_broken(record):
+                tally.broken = record.fault
+                break
+        if place < 10 and not tally.has_time:
+            tally.has_time = _has_time(record, settings)
+        if place == tally.known and expected.get(place) == _checksum(record):
+            tally.known += 1
+        if record.is_open or tally.open_records:
+            tally.open_records.append(_checksum(record))
+            tally.is_open_faulty = tally.is_open_faulty or record.fault is not None
+        else:
+            tally.finished += 1
+    return tally
+
+
+def _plan(file: File, settings: Settings, state: State, before: State | None, may_wait: bool) -> Plan:
+    escape, tally = None, _tally(file, settings, None, before)
+    # RFC 4180 and Spark's backslashes cannot both be right for a file. The one with fewer faults is.
+    is_sparks = bool(_SPARK_PART.match(file.path.name))
+    if (tally.faults or is_sparks) and _may_have_escapes(file, settings):
+        escaped = _tally(file, settings, "\\", before)
+        if escaped.faults < tally.faults + is_sparks:
+            escape, tally = "\\", escaped
+    total = tally.finished + len(tally.open_records)
+    waits = False
+    if tally.open_records and tally.known < total and may_wait and settings.follows:
+        # Many writers leave out the last line end. One that has appended to finished lines does not.
+        ends_its_lines = before is not None and not before.open_records
+        waits = tally.is_open_faulty or ends_its_lines or _is_being_written(file, settle=True)
+    stop = max(tally.finished, tally.known) if waits else total
+    state = replace(
+        state, count=tally.finished, open_records=tally.open_records[: stop - tally.finished], waits=waits
+    )
+    reader: Literal["python", "nobody"] = "python" if stop > tally.known or tally.broken else "nobody"
+    names = layout_and_lines(decoded(file, settings), settings)[0].names if settings.format == "csv" else ()
+    return Plan(
+        reader, state, tally.known, stop, escape, names=names, has_time=tally.has_time, fault=tally.broken
+    )
+
+
+def _may_have_escapes(file: File, settings: Settings) -> bool:
+    if settings.format != "csv" or "escape" in settings.options:
+        return False
+    with suppress(BrokenFileError):
+        return any("\\" in chunk for chunk in decoded(file, settings))
+    return False
+
+
+def _is_being_written(file: File, settle: bool) -> bool:
+    """Whether a local file has grown since the listing. With `settle`, a new file gets a moment to do so."""
+    if file.content is not None:
+        return False
+    try:
+        if settle:
+            time.sleep(
+                min(_SETTLE_SECONDS, max(0, file.path.stat().st_mtime + _SETTLE_SECONDS - time.time()))
+            )
+        return file.path.stat().st_size != file.size
+    except OSError as error:
+        raise StorageError(f"{file.url}: {error}") from error
+
+
+def _has_time(record: Record, settings: Settings) -> bool:
+    if settings.splits or record.fault:
+        return False
+    with suppress(ValueError, RecursionError, AttributeError):
+        fields = json.loads(record.json or record.text)
+        return any(name.lower() == "arrived_at" and value not in (None, "") for name, value in fields.items())
+    return False
+
+
+def _is_broken(record: Record) -> bool:
+    return record.fault is not None and record.fault.startswith(BROKEN)
+
+
+def _checksum(record: Record) -> int:
+    return zlib.crc32(record.text.encode(errors="surrogatepass"))

@@ -1,0 +1,87 @@
+"""Files that grow, are replaced or are touched, and which files SQL reads."""
+
+import gzip
+import threading
+
+import pytest
+from tests.reading.files import fields_of, file_of, settings_of, taken
+
+from resequencer.reading.content import File, StorageError
+from resequencer.reading.survey import planned_records, survey
+
+JSON, CSV = settings_of("json"), settings_of("csv")
+A, B = '{"body": "a"}\n', '{"body": "b"}\n'
+
+
+def bodies(records):
+    return [fields["body"] for fields in fields_of(records)]
+
+
+@pytest.mark.parametrize(
+    ("format", "name", "content", "count"),
+    [
+        ("json", "a", A + B, 2),
+        ("json", "a", "\ufeff" + (A + B).replace("\n", "\r\n"), 2),
+        ("json", "a.gz", gzip.compress(A.encode() * 100_000), 100_000),
+        ("csv", "a", 'message_id,body\n1,"a, b"\n2,C:/x\n', 2),
+        ("text", "a", "a\n\nb\n", 2),
+    ],
+    ids=["json", "windows", "gzip", "csv", "text"],
+)
+def test_sql_reads_a_clean_file(format, name, content, count):
+    plan, _ = taken(content, settings_of(format), name=name)
+    assert (plan.reader, plan.state.count) == ("sql", count)
+
+
+def test_a_clean_file_that_grows():
+    first, _ = taken(A, JSON)
+    half, records = taken(A + B + '{"bo', JSON, first.state)
+    assert (bodies(records), half.state.waits) == (["b"], True)
+    whole, records = taken(A + B + '{"body": "c"}\n', JSON, half.state)
+    assert (bodies(records), whole.state.waits, whole.is_replaced) == (["c"], False, False)
+
+
+def test_a_gzip_file_that_gets_another_member():
+    one = gzip.compress(A.encode())
+    first, _ = taken(one, JSON, name="a.gz")
+    assert bodies(taken(one + gzip.compress(B.encode()), JSON, first.state, name="a.gz")[1]) == ["b"]
+
+
+def test_a_touched_file_is_not_read_and_a_replaced_one_is():
+    first, _ = taken(A, JSON)
+    assert taken(A, JSON, first.state)[0].reader == "nobody"
+    for content, wanted in [(B, ["b"]), (B + A, ["b", "a"])]:
+        plan, records = taken(content, JSON, first.state)
+        assert (bodies(records), plan.is_replaced) == (wanted, True)
+
+
+def test_an_unfinished_record_is_a_failure_once_it_has_waited():
+    waiting, _ = taken(A + '{"bo', JSON)
+    given_up, (failure,) = taken(A + '{"bo', JSON, waiting.state, may_wait=False)
+    assert (failure.text, given_up.state.waits) == ('{"bo', False)
+    assert bodies(taken(A + B, JSON, given_up.state)[1]) == ["b"]
+
+
+def test_the_last_row_needs_no_line_end_unless_its_writer_writes_them():
+    first, records = taken("message_id,body\n1,a", CSV)
+    assert bodies(records) == ["a"]
+    assert bodies(taken("message_id,body\n1,a\n2,b", CSV, first.state)[1]) == ["b"]
+    ended, _ = taken("message_id,body\n1,a\n", CSV)
+    plan, records = taken("message_id,body\n1,a\n2,b", CSV, ended.state)
+    assert (records, plan.state.waits) == ([], True)
+
+
+def test_a_row_waits_while_its_file_is_being_written(tmp_path):
+    path = tmp_path / "a.csv"
+    size = path.write_text("message_id,body\n1,hal")
+    writer = threading.Timer(0.1, path.write_text, ["message_id,body\n1,half\n"])
+    writer.start()
+    plan = survey(File(path.as_uri(), size), CSV)
+    writer.join()
+    assert (plan.reader, plan.state.waits) == ("nobody", True)
+
+
+def test_a_file_that_is_replaced_during_the_run_is_not_stored():
+    plan, _ = taken(A.strip(), JSON)
+    with pytest.raises(StorageError, match="replaced"):
+        list(planned_records(file_of(B.strip()), JSON, plan))

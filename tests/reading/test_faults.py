@@ -1,0 +1,121 @@
+"""A bad record is one failure that names its line and its cause. Its neighbours are read."""
+
+import gzip
+import json
+import zipfile
+from io import BytesIO
+
+import pytest
+from tests.reading.files import fields_of, settings_of, taken
+
+A, B = '{"body": "a"}', '{"body": "b"}'
+HEADER = "message_id,body\n"
+DEEP = '{"a":' * 991 + "1" + "}" * 991
+
+
+def read(content, format, options=None, **fields):
+    return taken(content, settings_of(format, options, **fields), may_wait=False)[1]
+
+
+@pytest.mark.parametrize(
+    ("format", "content", "bad", "words"),
+    [
+        ("json", f'{A}\n{{"body": "cut\n{B}\n', '{"body": "cut', ["line 2", "Unterminated string"]),
+        ("json", f'{A}\n{{"body": [\n{B}\n', '{"body": [', ["line 2"]),
+        ("json", f'{A}\n{{"body": 1}}, "x": 2}}\n{B}\n', '{"body": 1}, "x": 2}', ["line 2", "Extra data"]),
+        ("json", f"{A}\n[INFO] started\n{B}\n", "[INFO] started", ["line 2", "not a JSON object"]),
+        ("json", f'[{A},{{"body": oops}},{B}]', '{"body": oops}', ["line 1", "column 10"]),
+        ("json", f"[{A}, 7, {B}]", "7", ["not a JSON object"]),
+        ("json", f'[\n {A},\n {{\n  "x": oops,\n  "y": [\n   {A}\n  ]\n }},\n {B}\n]', None, ["line 4"]),
+        ("json", f"{A}\n{DEEP}\n{B}\n", DEEP, ["line 2", "990 levels"]),
+        ("json", f'[{A},{{"body": "{"x}" * 200_000}"}},{B}]', None, ["max_record_size", "100,000"]),
+        ("json", f'{A}\n{{"body": "caf\xe9"}}\n{B}\n'.encode("latin-1"), None, ["line 2", "options.encoding"]),
+        ("csv", HEADER + '1,a\n2,"open\n3,b\n', '2,"open', ["line 3", "no closing quote"]),
+        ("csv", HEADER + '1,a\n2,"open\n3,"b"\n', '2,"open', ["line 3", "no closing quote"]),
+        ("csv", HEADER + '1,a\n2,"say "hi" now"\n3,b\n', '2,"say "hi" now"', ["line 3", "options.escape"]),
+        ("csv", HEADER + "1,a\n2,x,y\n3,b\n", "2,x,y", ["line 3", "3 cells", "2 columns"]),
+        ("csv", HEADER + f"1,a\n2,{'x' * 400_000}\n3,b\n", "2," + "x" * 998, ["line 3", "max_record_size"]),
+    ],
+    ids=lambda value: str(value)[:30],
+)  # fmt: skip
+def test_a_bad_record_between_good_ones(format, content, bad, words):
+    first, failure, last = read(content, format, max_record_size=100_000)
+    assert [fields["body"] for fields in fields_of([first, last])] == ["a", "b"]
+    assert bad in (None, failure.text)
+    assert [word for word in ["file:/landing/a", *words] if word not in failure.fault] == []
+
+
+def test_an_array_without_its_end_is_a_failure():
+    *records, failure = fields_of(read(f"[{A},\n{B},\n", "json"))
+    assert len(records) == 2
+    assert "ends within a JSON array" in failure
+
+
+@pytest.mark.parametrize(
+    ("content", "words"), [("1,a\n2,b\n", "options.header: false"), (f"{A}\n{B}\n", "format: json")]
+)
+def test_csv_without_a_known_column_loses_no_line(content, words):
+    records = read(content, "csv")
+    assert [record.text for record in records] == content.splitlines()
+    assert all(words in record.fault for record in records)
+
+
+def test_a_truncated_gzip_file_gives_its_whole_records():
+    lines = [json.dumps({"message_id": str(number**7)}) for number in range(5000)]
+    *records, failure = read(gzip.compress("\n".join(lines).encode())[:-5000], "json")
+    assert [record.text for record in records] == lines[: len(records)]
+    assert 3000 < len(records) < 5000
+    assert "its gzip data is truncated" in failure.fault
+
+
+def test_a_workbook_is_one_failure():
+    packed = BytesIO()
+    with zipfile.ZipFile(packed, "w") as archive:
+        archive.writestr("a.csv", HEADER)
+    (failure,) = read(packed.getvalue(), "csv")
+    assert "zip archive" in failure.fault
+
+
+@pytest.mark.parametrize(
+    ("content", "options", "fields"),
+    [
+        ("message_id, body\n1, \"a, b\"\n", {}, {"message_id": "1", "body": "a, b"}),
+        ("message_id,body\n1,a,\n", {}, {"message_id": "1", "body": "a"}),
+        ("message_id,body\r1,a\r", {}, {"message_id": "1", "body": "a"}),
+        ('message_id,body\n1,"\\\\server\\"\n', {}, {"message_id": "1", "body": "\\\\server\\"}),
+        ('message_id,body\n1,"say \\"hi\\""\n', {}, {"message_id": "1", "body": 'say "hi"'}),
+        ('message_id,body\n1,"a\\\\b"\n', {"escape": "\\"}, {"message_id": "1", "body": "a\\b"}),
+        ("sep=,\nmessage_id;body\n1;a,b\n", {"sep": ";"}, {"message_id": "1", "body": "a,b"}),
+        ("message_id||body\n1||'a||\nb'\n", {"sep": "||", "quote": "'"}, {"message_id": "1", "body": "a||\nb"}),
+        ("#x\nmessage_id,body\n#1,a\n2,NULL\n", {"comment": "#", "nullvalue": "NULL"}, {"message_id": "2"}),
+        ("1;a\n", {"header": "false"}, {"_c0": "1", "_c1": "a"}),
+        ("body;x;X;\na;1;2\n", {}, {"body": "a", "x1": "1", "X2": "2"}),
+        ("is_last;isLast\n1;0\n", {}, {"is_last": "1", "isLast": "0"}),
+    ],
+)  # fmt: skip
+def test_a_form_of_csv(content, options, fields):
+    assert fields_of(read(content, "csv", options)) == [fields]
+
+
+def test_another_spelling_keeps_the_digits_of_its_number():
+    (record,) = read('{"sequenceNumber": 9007199254740993.0, "body": {"isLast": 1}}', "json")
+    assert record.json == record.text[:-1] + ',"sequence_number":9007199254740993.0}'
+
+
+def test_envelopes_in_a_line_are_split_for_the_setting_records():
+    lines = f"[{A}][{B}] {A}\n{A} and words\n"
+    assert [record.text for record in read(lines, "text", splits=True)] == [
+        f"[{A}]",
+        f"[{B}]",
+        A,
+        f"{A} and words",
+    ]
+    assert taken(lines, settings_of("text"))[0].reader == "sql"
+
+
+@pytest.mark.parametrize(
+    ("format", "line"), [("csv", 'x","y\n'), ("json", '{"a":\n'), ("json", "{'a': 1}"), ("json", '"\\'), ("json", "\n")]
+)  # fmt: skip
+def test_a_fault_in_every_line_is_not_read_again_and_again(format, line):
+    """Reading on from each line to the end of the file would take hours."""
+    assert len(read(HEADER + line * 5000 + "x\n", format)) >= 2
