@@ -48,8 +48,14 @@ EVERY ?= 10s
 follow: setup ## Stay, and run whenever something has landed or is due. EVERY=10s says how often to look.
 	@exec $(BIN)/python -m resequencer.follow --every $(EVERY) -- $(value ARGS)
 
+# An id is text: without `value` make would expand a $ in it.
+unexport MESSAGE RULESET SEQUENCE
+why: export WHY_MESSAGE := $(value MESSAGE)
+why: export WHY_RULESET := $(value RULESET)
+why: export WHY_SEQUENCE := $(value SEQUENCE)
 why: setup ## Say where a message is and why: MESSAGE=order-7-3, and RULESET=… SEQUENCE=… where others have its id, too.
-	@$(BIN)/python -m resequencer.why "$$MESSAGE" $${RULESET:+--ruleset "$$RULESET"} $${SEQUENCE:+--sequence "$$SEQUENCE"} -- $(value ARGS)
+	@$(BIN)/python -m resequencer.why "$$WHY_MESSAGE" $${WHY_RULESET:+--ruleset "$$WHY_RULESET"} \
+		$${WHY_SEQUENCE:+--sequence "$$WHY_SEQUENCE"} -- $(value ARGS)
 
 action: setup ## Write an operator's action: ARGS="resume --ruleset orders --sequence order-7 --why 'it is back'".
 	@$(BIN)/python -m resequencer.action $(value ARGS)
