@@ -216,3 +216,16 @@ macros:
       - name: result
         type: string
         description: "SQL of the result, over the name."
+  - name: with_system_properties
+    docs: {show: false}
+    description: "The properties of a Service Bus message's user (SQL of JSON), and those of its system properties that no column holds, named like sys.To."
+    arguments:
+      - name: of_user
+        type: string
+        description: "SQL of the user's properties, as JSON."
+      - name: places
+        type: list[string]
+        description: "The fields in which system properties may stand."
+      - name: also
+        type: dict[string, list[string]]
+        description: "The other names of system properties."

@@ -2,6 +2,7 @@
     {#-
         A property of an Azure Service Bus message in JSON, as SQL of a text: of the message itself (SequenceNumber, SessionId, EnqueuedTimeUtc …), else of its
         user; `sys.` and `user.` say which. `body`, and `properties`: all of its user, as JSON. Null where it is missing.
+        With subscriptions or forwarding, `properties` also has the system properties that filters read, such as sys.To.
     -#}
     {%- set places = ['brokerproperties', 'systemproperties', 'properties', 'messageannotations', 'annotations', 'bindingdata', 'triggermetadata'] -%}
     {%- set of_user = ['applicationproperties', 'userproperties', 'customproperties', 'properties'] -%}
@@ -28,6 +29,9 @@
         {%- set found = 'coalesce(' ~ message_field(['body', 'messagebody']) ~ ', ' ~ base64_text(encoded) ~ ')' -%}
     {%- elif scope == '' and own == 'properties' -%}
         {%- set found = 'coalesce(' ~ message_properties(of_user[:-1]) ~ ', ' ~ message_properties(of_user[-1:]) ~ ')' -%}
+        {%- if var('resequencer__subscriptions', none) is not none or var('resequencer__forwarding', none) is not none -%}
+            {%- set found = with_system_properties(found, places, also) -%}
+        {%- endif -%}
     {%- elif scope == 'user' or (scope == '' and own not in system_properties()) -%}
         {%- set found = message_property(bare, of_user) -%}
     {%- elif own not in system_properties() -%}

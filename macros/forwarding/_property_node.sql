@@ -30,6 +30,14 @@
             'sql': property_expression(system.name, properties),
             'exists': 'coalesce(exists(map_keys(' ~ properties ~ '), name -> lower(name) = lower(' ~ sql_text(system.name) ~ ')), false)',
         }) -%}
+        {%- if scope == 'sys' -%}
+            {#- The decoder service_bus names it sys.To, and leaves it empty where it is not set. Other decoders name it To. -#}
+            {%- set own = 'try_element_at(' ~ properties ~ ', ' ~ sql_text(node.name) ~ ')' -%}
+            {%- do node.update({
+                'sql': 'case when ' ~ own ~ ' is null then ' ~ node.sql ~ ' when ' ~ own ~ " <> '' then " ~ own ~ ' end',
+                'exists': 'coalesce(' ~ own ~ " <> '', " ~ node.exists ~ ')',
+            }) -%}
+        {%- endif -%}
     {%- endif -%}
     {%- do source.used.append(node) -%}
     {%- do return(node) -%}

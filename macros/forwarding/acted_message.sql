@@ -13,7 +13,7 @@
             {%- set name = sql_text(statement.name) -%}
             {%- do fields.update({
                 'properties': 'map_concat(map_filter(coalesce(message.properties, cast(map() as map<string, string>)),'
-                    ~ ' (name, value) -> lower(name) <> lower(' ~ name ~ ')), map_filter(map(' ~ name ~ ', ' ~ statement.sql
+                    ~ ' (name, value) -> lower(name) <> lower(' ~ name ~ ') and name <> ' ~ sql_text(statement.shown) ~ '), map_filter(map(' ~ name ~ ', ' ~ statement.sql
                     ~ '), (name, value) -> value is not null))',
             }) -%}
         {%- else -%}
