@@ -148,6 +148,9 @@ macros:
       - name: corrupt
         type: string
         description: "Name of the field in which is a line that they cannot read."
+      - name: escape
+        type: optional[string]
+        description: "The character that stands before a quote within quotes."
   - name: lacks_cursor
     docs: {show: false}
     description: "SQL of whether a row of resequencer__arrivals_relation has no value by which new rows are found: null, or a time outside of the years 1 to 9999."
@@ -543,9 +546,6 @@ macros:
       - name: column
         type: string
         description: "Name of the canonical column."
-  - name: text_pattern
-    docs: {show: false}
-    description: "The pattern of a text in Spark SQL as a regular expression of Python."
   - name: tried
     docs: {show: false}
     description: "SQL of an expression as text, timestamp, map<string,string> or (array) JSON, null where Spark raises an error over it; over the column _is_readable."
@@ -617,13 +617,6 @@ macros:
       - name: timestamp
         type: string
         description: "SQL of the timestamp."
-  - name: when_month_is_named
-    docs: {show: false}
-    description: "SQL of the arm of a `case` that reads a timestamp whose month has an English name."
-    arguments:
-      - name: text
-        type: string
-        description: "SQL of the text."
   - name: with_leaves
     docs: {show: false}
     description: "A type with another one at the ends of paths into it."
@@ -677,3 +670,20 @@ macros:
       - name: path
         type: list[string]
         description: "Names of fields, each within the one before."
+  - name: lower_options
+    docs: {show: false}
+    description: "The options of a landing place as Spark takes them: texts, by their names in lower case."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+  - name: stored_times
+    docs: {show: false}
+    description: "The times that are stored with each record."
+  - name: when_time_is_written_out
+    docs: {show: false}
+    description: "The arm of a `case` that reads times as people and programs write them: with slashes, month names, AM and PM, or a note behind the zone."
+    arguments:
+      - name: text
+        type: string
+        description: "SQL of a text."

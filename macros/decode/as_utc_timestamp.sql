@@ -34,7 +34,7 @@
                         when {{ found.second }} = '60' then interval '1' second
                         else interval '0' second
                     end
-            {{ when_month_is_named(expression) }}
+            {{ when_time_is_written_out(expression) }}
         end
     {%- endif -%}
 {%- endmacro %}

@@ -1,11 +1,13 @@
-{% macro csv_options(landing, corrupt='_corrupt') -%}
-    {#- The options by which Spark's functions read a line of CSV, as SQL: a map. `corrupt`: the field in which is a line that they cannot read. -#}
-    {%- set options = ["'mode', 'PERMISSIVE'", "'columnNameOfCorruptRecord', '" ~ corrupt ~ "'"] -%}
-    {%- if 'timezone' not in (landing.options | map('lower') | list) -%}
-        {%- do options.append("'timeZone', 'UTC'") -%}
-    {%- endif -%}
-    {%- for option in landing.options if option | lower not in ['header', 'recursivefilelookup', 'pathglobfilter', 'mode'] -%}
-        {%- do options.append(sql_text(option) ~ ', ' ~ sql_text(landing.options[option])) -%}
+{% macro csv_options(landing, corrupt='_corrupt', escape=none) -%}
+    {#-
+        The options by which Spark's functions read a line of CSV, as SQL: a map. `corrupt`: the field in which is a line that they cannot read.
+        `escape` counts where the options have none.
+    -#}
+    {%- set options = dict({'timezone': 'UTC', 'escape': escape} if escape else {'timezone': 'UTC'}, **lower_options(landing)) -%}
+    {%- do options.update({'mode': 'PERMISSIVE', 'columnnameofcorruptrecord': corrupt}) -%}
+    {%- set pairs = [] -%}
+    {%- for name, value in options.items() if name not in ['header', 'recursivefilelookup', 'pathglobfilter', 'encoding', 'charset'] -%}
+        {%- do pairs.append(sql_text(name) ~ ', ' ~ sql_text(value)) -%}
     {%- endfor -%}
-    {%- do return('map(' ~ options | join(', ') ~ ')') -%}
+    {%- do return('map(' ~ pairs | join(', ') ~ ')') -%}
 {%- endmacro %}

@@ -16,7 +16,7 @@
         {%- do return(table_fields(checked.landing.relation)) -%}
     {%- endif -%}
     {%- if checked.landing.format == 'text' -%}
-        {%- do return({'value': 'string'}) -%}
+        {%- do return({'value': 'string', '_file_modified_at': 'timestamp', '_ingested_at': 'timestamp'}) -%}
     {%- endif -%}
     {%- for column in canonical_columns() -%}
         {%- do fields.update({column: 'string'}) -%}
@@ -24,7 +24,7 @@
     {%- if checked.landing.format == 'kafka' -%}
         {%- do fields.update(kafka_fields()) -%}
     {%- endif -%}
-    {%- set others = {} -%}
+    {%- set others = dict.fromkeys(stored_times(), 'timestamp') -%}
     {%- do others.update(inferred) -%}
     {%- if checked.landing.schema is not none -%}
         {%- do others.update(schema_fields(checked.landing.schema)) -%}

@@ -11,6 +11,9 @@
         {%- do return([column]) -%}
     {%- endif -%}
     {%- set path = bare_path(checked.columns[column]) -%}
+    {%- if path is not none and path[0] in stored_times() -%}
+        {%- do return(none) -%}
+    {%- endif -%}
     {%- if path is not none and path | length == 1 and checked.landing.schema is not none and execute -%}
         {%- if schema_fields(checked.landing.schema).get(path[0], '').split('_')[0] in ['timestamp', 'date'] -%}
             {%- do return(none) -%}

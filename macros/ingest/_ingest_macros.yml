@@ -34,39 +34,6 @@ macros:
       - name: position
         type: string
         description: "SQL of the position."
-  - name: csv_columns
-    docs: {show: false}
-    description: "The columns of CSV files that share a header, in their order, as {name: type}. A type is that of the landing's schema, or what Spark infers from up to a hundred of the files; string where nothing is inferred."
-    arguments:
-      - name: landing
-        type: dict[string, any]
-        description: "A landing place, as _landing_setting returns it."
-      - name: files
-        type: list[dict[string, any]]
-        description: "Files, as new_landing_files returns them."
-      - name: paths
-        type: list[string]
-        description: "Paths of the files that share the header."
-      - name: infers
-        type: bool
-        description: "Whether types are inferred; by default false."
-  - name: csv_has_header
-    docs: {show: false}
-    description: "Whether CSV files of a landing place begin with a header (option header; by default they do)."
-    arguments:
-      - name: landing
-        type: dict[string, any]
-        description: "A landing place, as _landing_setting returns it."
-  - name: csv_headers
-    docs: {show: false}
-    description: "CSV files by their first line, as {header: [path]}. Without headers all are under an empty text."
-    arguments:
-      - name: landing
-        type: dict[string, any]
-        description: "A landing place, as _landing_setting returns it."
-      - name: files
-        type: list[dict[string, any]]
-        description: "Files, as new_landing_files returns them."
   - name: csv_records
     docs: {show: false}
     description: "The records of CSV files, as a query. Each file is read by its own header, so files with other columns may lie side by side."
@@ -178,7 +145,7 @@ macros:
       - name: known
         type: dict[string, string]
         description: "The fields that are known."
-  - name: parquet_groups
+  - name: columnar_groups
     docs: {show: false}
     description: "Parquet files as lists of those that Spark can read together."
     arguments:
@@ -248,13 +215,6 @@ macros:
   - name: input_row
     docs: {show: false}
     description: "Which row (row_fields) a delivery or an action is taken in as (resequencer__inputs, column record): with subscriptions it may say more."
-  - name: is_csv_line
-    docs: {show: false}
-    description: "Whether a line of a CSV file (value) is its header or a record, as SQL: neither blank nor a comment."
-    arguments:
-      - name: landing
-        type: dict[string, any]
-        description: "The landing place, as _landing_setting returns it."
   - name: is_for_ledger
     docs: {show: false}
     description: "Whether a delivery or an action is the ledger's, as SQL. Without subscriptions every one is; with them only what names a ruleset or an ordered subscription, or an action that only rulesets know."
@@ -654,7 +614,7 @@ macros:
       - name: batch
         type: dict[string, any]
         description: "The batch, with what look_back gives."
-  - name: parquet_records
+  - name: columnar_records
     docs: {show: false}
     description: "The rows of Parquet files as records, as a query. Of a file that cannot be read to its end, the rows before the fault."
     arguments:
@@ -701,16 +661,6 @@ macros:
       - name: batch
         type: dict[string, any]
         description: "The batch, with what look_back gives."
-  - name: records_of_lines
-    docs: {show: false}
-    description: "SQL of the records in lines of text: what resequencer__landing.records makes of each, else the line; file_path, place (ascending along the file), value."
-    arguments:
-      - name: landing
-        type: dict[string, any]
-        description: "The landing place, as _landing_setting returns it."
-      - name: lines
-        type: string
-        description: "SQL of the lines, as text_lines gives it."
   - name: table_bounds
     docs: {show: false}
     description: "What the manifest knows of a table's partitions, and from which cursor on they are looked at again: [{path, known, again_from, lowest, intakes}]."
@@ -951,3 +901,134 @@ macros:
       - name: previous
         type: optional[dict[string, any]]
         description: "What previous_batch gives. None or empty: there was no run before."
+  - name: _file_contents
+    docs: {show: false}
+    description: "A query of file_path and content of remote files, which Python cannot open itself."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "The files, as new_landing_files returns them, with what with_plans adds."
+      - name: skips_faulty
+        type: bool
+        description: "Leave out a file that cannot be fetched."
+  - name: _with_stored_count
+    docs: {show: false}
+    description: "A file's state, with the number of records that are really stored."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: manifest
+        type: optional[relation]
+        description: "The table of the files that were read."
+      - name: file
+        type: dict[string, any]
+        description: "One file of new_landing_files."
+      - name: state
+        type: optional[dict[string, any]]
+        description: "The file's read_state."
+  - name: csv_groups
+    docs: {show: false}
+    description: "CSV files that SQL reads alike."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "The files, as new_landing_files returns them, with what with_plans adds."
+  - name: csv_lines
+    docs: {show: false}
+    description: "The lines of CSV files that are neither empty rows nor comments, as text_lines has them."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "The files, as new_landing_files returns them, with what with_plans adds."
+  - name: csv_names
+    docs: {show: false}
+    description: "The names of a CSV file's columns."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: first_line
+        type: string
+        description: "The file's first line."
+      - name: escape
+        type: optional[string]
+        description: "The character that stands before a quote within quotes."
+  - name: csv_patterns
+    docs: {show: false}
+    description: "Regular expressions for a line of CSV in which `escape` stands before a quote within quotes."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: escape
+        type: optional[string]
+        description: "The character that stands before a quote within quotes."
+  - name: csv_types
+    docs: {show: false}
+    description: "The types of those named columns that CSV files have."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "The files, as new_landing_files returns them, with what with_plans adds."
+      - name: names
+        type: list[string]
+        description: "The names of the wanted columns."
+  - name: ingest_clock
+    docs: {show: false}
+    description: "When this run takes its records in, in microseconds since 1970: resequencer__as_of if that is a time, else now."
+  - name: mark_untimed_files
+    docs: {show: false}
+    description: "Sets is_untimed on the files in which no record has arrived_at, unless that column is mapped."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "The files, as new_landing_files returns them, with what with_plans adds."
+  - name: reader_settings
+    docs: {show: false}
+    description: "The settings of the Python readers (python/resequencer/reading/model.py)."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+  - name: split_records
+    docs: {show: false}
+    description: "A query like landing_records, with each record split by resequencer__landing.records."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: records
+        type: string
+        description: "A query like landing_records."
+  - name: with_plans
+    docs: {show: false}
+    description: "The files to take in now, each with who reads it."
+    arguments:
+      - name: landing
+        type: dict[string, any]
+        description: "The landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "The files, as new_landing_files returns them, with what with_plans adds."
+      - name: manifest
+        type: optional[relation]
+        description: "The table of the files that were read."
+      - name: clock_us
+        type: int
+        description: "The time of the ingest, in microseconds since 1970."

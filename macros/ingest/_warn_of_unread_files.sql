@@ -1,8 +1,13 @@
 {% macro _warn_of_unread_files(landing, reason, paths) -%}
-    {#- One warning for the files that are not read for one reason. It names twenty of them, and dbt's log file names the rest. -#}
+    {#- One warning, or one line in the log, for the files that something holds for. It names twenty of them, and dbt's log file names the rest. -#}
     {#- resequencer.follow looks for the words "tried again in the next run". -#}
     {%- set texts = {
-        'changed': 'have another size or modification time than when they were read. A file is read once: land what is new under a new name',
+        'changed': 'have another size or modification time than when they were read, and are not read again (docs/files.md says when a file is read once).'
+            ~ ' Land new records under a new name',
+        'unfinished': 'have the names of unfinished uploads, and are left alone until they are renamed',
+        'waiting': 'end with an unfinished record. It is read when it is complete, or as it is once the file is an hour old',
+        'replaced': 'have been replaced, and are read as new files',
+        'untimed': 'have no arrived_at, so their records arrive at the modification time of the file. To use a field, set resequencer__columns.arrived_at',
         'below': 'lie in subfolders and are not read. If they are an archive, begin the name of the subfolder with an underscore: a moved file'
             ~ ' counts as new. To read them, write the path as a glob (' ~ landing.path.rstrip('/') ~ '/*) or set options: {recursiveFileLookup: true}',
         'uncommitted': 'are not read, because the log of the streaming sink (_spark_metadata) does not list them. They are unfinished, or left by a failed task.'
@@ -13,6 +18,7 @@
             ~ ' repair or remove those that are broken',
     } -%}
     {%- set more = ' and ' ~ (paths | length - 20) ~ " more, which dbt's log file names" if paths | length > 20 else '' -%}
-    {%- do exceptions.warn(landing.setting ~ ': these files ' ~ texts[reason] ~ '. Files: ' ~ paths[:20] | join(', ') ~ more) -%}
+    {%- set text = landing.setting ~ ': these files ' ~ texts[reason] ~ '. Files: ' ~ paths[:20] | join(', ') ~ more -%}
+    {%- do log(text, info=true) if reason in ['unfinished', 'waiting', 'replaced', 'untimed'] else exceptions.warn(text) -%}
     {%- do log(landing.setting ~ ': further files (' ~ reason ~ '): ' ~ paths[20:] | join(', ')) if more -%}
 {%- endmacro %}

@@ -5,7 +5,9 @@
     -#}
     {%- set landing = landing.copy() -%}
     {%- do landing.update({'options': dict(landing.options, ignoreCorruptFiles=false)}) -%}
-    {%- if landing.format != 'parquet' -%}
+    {%- if landing.format == 'avro' -%}
+        {%- do return({} if query_or_none('select sum(length(raw_record)) as n from (' ~ columnar_records(landing, files) ~ ')') is not none else none) -%}
+    {%- elif landing.format != 'parquet' -%}
         {%- set query = 'select count(*) as n from ' ~ landing_relation('text', landing, files) ~ ' where _metadata.file_path in (' ~ file_paths(files) ~ ')' -%}
         {%- do return({} if query_or_none(query) is not none else none) -%}
     {%- endif -%}

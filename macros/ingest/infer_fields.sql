@@ -9,19 +9,11 @@
         {%- do return({}) -%}
     {%- endif -%}
     {%- if landing.format == 'csv' -%}
-        {%- set headers = csv_headers(landing, files) -%}
-        {%- set fields = {} -%}
-        {%- for header in headers -%}
-            {%- set columns = csv_columns(landing, files, headers[header], infers=true) -%}
-            {%- for name in columns -%}
-                {%- do fields.update({name: merge_types(fields.get(name, 'void'), columns[name])}) -%}
-            {%- endfor -%}
-        {%- endfor -%}
-        {%- do return(fields_by_name(fields, wanted)) -%}
+        {%- do return(fields_by_name(csv_types(landing, files, wanted), wanted)) -%}
     {%- endif -%}
-    {%- if landing.format == 'parquet' -%}
+    {%- if landing.format in ['parquet', 'avro'] -%}
         {%- set fields = {} -%}
-        {%- for group in parquet_groups(files) -%}
+        {%- for group in columnar_groups(files) -%}
             {%- for name, type in (described_fields(landing, group, wanted) or {}).items() -%}
                 {%- set known = fields.get(name, 'void') -%}
                 {%- set is_fuller = '<' in known ~ type and (has_objects or ('<' in known and '<' in type)) -%}
@@ -33,7 +25,8 @@
         {%- endfor -%}
         {%- do return(fields_by_name(fields, wanted)) -%}
     {%- endif -%}
-    {%- set fields = described_fields(landing, files, wanted) if landing.format == 'json' else none -%}
+    {%- set is_by_lines = landing.format == 'json' and landing.records is none and not files | rejectattr('reader', 'eq', 'sql') | list -%}
+    {%- set fields = described_fields(landing, files, wanted) if is_by_lines else none -%}
     {%- if fields is none -%}
         {%- do return(infer_fields_by_record(record_texts(landing, files), wanted)) -%}
     {%- endif -%}

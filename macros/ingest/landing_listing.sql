@@ -5,12 +5,18 @@
           visible           it is to be read
           below             it lies in a plain subfolder, and recursiveFileLookup is not set
           uncommitted       it is a part file that the log of a streaming sink does not list
+          unfinished        its name is that of an upload in progress, and the settings do not ask for that ending
           hidden_partition  it lies in a folder such as _day=1
           hidden            it, or a folder that it lies in, is hidden
     -#}
     {%- set recursive = [] -%}
     {%- for option, value in landing.options.items() if option | lower == 'recursivefilelookup' and value | string | lower == 'true' -%}
         {%- do recursive.append(option) -%}
+    {%- endfor -%}
+    {%- set asked = (landing.path ~ ' ' ~ lower_options(landing).get('pathglobfilter', '') ~ ' ') | lower -%}
+    {%- set endings = [] -%}
+    {%- for ending in ['partial', 'part', 'filepart', 'tmp', 'temp', 'crdownload', 'download', 'uploading', 'inprogress'] if '.' ~ ending ~ ' ' not in asked -%}
+        {%- do endings.append(ending) -%}
     {%- endfor -%}
     {%- set matched = sql_text('(?s)^' ~ place.glob ~ '(?=/|$)') -%}
     select
@@ -28,6 +34,7 @@
             {%- if place.is_sink %}
             when below rlike '/part-[^/]*$' and logged_path is null then 'uncommitted'
             {%- endif %}
+            when decoded rlike '(?i)([.]({{ endings | join('|') }})|/~[$][^/]*)$' then 'unfinished'
             else 'visible'
         end as state
     from (

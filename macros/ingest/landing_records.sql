@@ -1,25 +1,30 @@
 {% macro landing_records(landing, files) -%}
     {#-
-        The records of the new files: file_path, place (ascending along the file), raw_record, record_json
-        (the record as a JSON object, where raw_record is not that itself: CSV). Of a table also cursor and kind (table_records).
+        The records of the new files. Rows of a table also have cursor and kind (table_records).
+          file_path, place  place ascends along the file
+          raw_record        the record's text
+          record_json       the record as a JSON object, where raw_record is not that itself
+          fault             what a reader has found wrong with it, with the file and the line
+          is_readable       false if the fault is certain; else the decoder still tries the record
     -#}
+    {%- set no_fault = 'cast(null as string) as fault, true as is_readable' -%}
     {%- if landing.format == 'table' -%}
-        {{- table_records(landing, files) -}}
-    {%- elif not files -%}
-        {{- no_records() -}}
-    {%- elif landing.format == 'parquet' -%}
-        {{- parquet_records(landing, files) -}}
-    {%- elif landing.format == 'kafka' -%}
-        {{- kafka_records(landing, files) -}}
-    {%- elif landing.format == 'csv' -%}
-        {{- csv_records(landing, files) -}}
-    {%- else -%}
-    select
-        file_path,
-        place,
-        value as raw_record,
-        cast(null as string) as record_json
-    from ({{ records_of_lines(landing, text_lines(landing, files)) }}) as lines
-    where trim(both ' \t' from value) <> ''
+        {%- do return('select *, ' ~ no_fault ~ ' from (' ~ table_records(landing, files) ~ ')') -%}
+    {%- elif not files or landing.format in ['kafka', 'parquet', 'avro'] -%}
+        {%- set records = no_records() if not files else kafka_records(landing, files) if landing.format == 'kafka' else columnar_records(landing, files) -%}
+        {%- do return('select *, ' ~ no_fault ~ ' from (' ~ records ~ ')') -%}
     {%- endif -%}
+    {%- set by_sql, by_python = files | selectattr('reader', 'eq', 'sql') | list, files | selectattr('reader', 'eq', 'python') | list -%}
+    {%- set parts = [] -%}
+    {%- if by_sql and landing.format == 'csv' -%}
+        {%- do parts.extend(csv_records(landing, by_sql)) -%}
+    {%- elif by_sql -%}
+        {#- In a dump of a topic, the line null is a tombstone. -#}
+        {%- do parts.append(
+            'select file_path, place, value as raw_record, cast(null as string) as record_json, ' ~ no_fault ~ ' from (' ~ text_lines(landing, by_sql) ~ ')'
+            ~ " where trim(both ' \t' from value) not in (''" ~ (", 'null'" if landing.format == 'json') ~ ')'
+        ) -%}
+    {%- endif -%}
+    {%- do parts.append('select * from ' ~ by_python[0].view ~ ' where file_path in (' ~ file_paths(by_python) ~ ')') if by_python -%}
+    {%- do return(split_records(landing, parts | join('\nunion all\n')) if parts else landing_records(landing, [])) -%}
 {%- endmacro %}

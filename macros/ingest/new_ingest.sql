@@ -1,6 +1,6 @@
 {% macro new_ingest() -%}
     {#-
-        What this run takes in, asked once, when the arrivals compile: {number, files, fields, has_table}. The decoder is
+        What this run takes in, asked once, when the arrivals compile: {number, files, fields, has_table, clock_us}. The decoder is
         checked here, against the fields of what has landed, before anything is written; on an empty lake nothing
         is known to check it against.
     -#}
@@ -14,19 +14,27 @@
     {%- elif landing.format == 'table' -%}
         {%- set files = new_table_ranges(existing, landing, (newest or 0) + 1) -%}
     {%- else -%}
-        {%- set files = with_readability(landing, new_landing_files(existing, landing, 'unix_micros(file_modified_at)')) -%}
+        {%- set files = new_landing_files(existing, landing, 'unix_micros(file_modified_at)') -%}
+    {%- endif -%}
+    {%- set clock_us = ingest_clock() if files else 0 -%}
+    {%- if landing.format not in ['kafka', 'table'] -%}
+        {%- set files = with_readability(landing, with_plans(landing, files, existing, clock_us)) -%}
+        {%- do mark_untimed_files(landing, files) -%}
     {%- endif -%}
     {%- if files and landing.format != 'table' -%}{%- do say('{:,} {} to take in, of {:,} bytes'.format(files | length, 'partitions' if landing.format == 'kafka' else 'files', files | map(attribute='size') | map('int') | sum)) -%}{%- endif -%}
     {%- do compile_if_worthwhile(record_estimate(files)) -%}
     {%- set fields = ingested_fields(existing, newest) -%}
     {#- What has its type keeps it, so the records are looked at only for what is not known yet. -#}
-    {%- if files and landing.schema is none and columns_problem(addressed_fields(record_fields(fields)), record_fields(fields)) is not none -%}
+    {#- A record may have a field of its own with the name of a stored time. -#}
+    {%- set times = wanted_names() | select('in', stored_times()) | reject('in', fields) | list if files else [] -%}
+    {%- if files and landing.schema is none and (times or columns_problem(addressed_fields(record_fields(fields)), record_fields(fields)) is not none) -%}
         {%- set fields = inferred_fields(landing, files, fields) -%}
+        {%- for name in times -%}{%- do fields.setdefault(name, 'timestamp') -%}{%- endfor -%}
     {%- endif -%}
     {%- set number = (newest or 0) + 1 -%}
     {%- if execute and (files or number > 1 or not settings().columns) -%}
         {%- do check_columns(record_fields(fields)) -%}
     {%- endif -%}
     {%- do graph.update({'_resequencer_ingest': {'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}}) if execute -%}
-    {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none}) -%}
+    {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none, 'clock_us': clock_us}) -%}
 {%- endmacro %}

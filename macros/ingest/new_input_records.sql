@@ -32,9 +32,9 @@
         records.file_path,
         records.raw_record,
         cast(null as bigint) as file_size,
-        {{ exact_row('coalesce(records.record_json, records.raw_record)', fields) }} as record,
+        {{ exact_row('case when records.is_readable then coalesce(records.record_json, records.raw_record) end', fields) }} as record,
         cast(files.file_number as bigint) as file_number,
-        '{{ source.kind }}' as kind
+        if(records.raw_record = records.file_path, 'unreadable', '{{ source.kind }}') as kind
     from ({{ landing_records(source.input, source.files) }}) as records
     inner join ({{ landing_files_relation(source.files) }}) as files on records.file_path = files.file_path
     union all

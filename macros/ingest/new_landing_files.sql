@@ -1,11 +1,12 @@
 {% macro new_landing_files(manifest, landing, modified_us) -%}
     {#-
-        The files to be read that `manifest` (a table; none on the first run) does not hold, in order of path. A file is known by its path.
+        The new and changed files, in order of path. `manifest` is the table of the files that were read, or none on the first run.
         Warns of visible files that are not read. `modified_us` is SQL for a file's modification time in the manifest. Each file has:
           path, size, modified_us
           glob        a glob that matches this path alone
           has_colon   its path has a colon
           partitions  {name: text or none} of its partition folders, for Parquet
+          known       of a file that was read before: {versions, intake, state, is_same}, from its newest manifest row
           place       landing_place, with may_glob (no path there has a colon, beside which Hadoop resolves no glob)
                       and has_others (some files there are not to be read)
     -#}
@@ -13,6 +14,7 @@
         {%- do return([]) -%}
     {%- endif -%}
     {%- set place = landing_place(landing) -%}
+    {%- set follows = not landing.read_once and has_python() and manifest is not none and (flags.WHICH in ['run', 'build'] or has_read_state(manifest)) -%}
     {%- set query -%}
         select
             listing.file_path,
@@ -23,7 +25,18 @@
             has_colon,
             any_colon,
             has_others,
-            {{ 'state' if manifest is none else "if(known.file_path is null, state, 'changed')" }} as state
+            {%- if manifest is none %}
+            state,
+            null as as_known
+            {%- else %}
+            if(known.file_path is null or newest.read_state is not null, state, 'changed') as state,
+            case
+                when newest.read_state is not null then to_json(named_struct(
+                    'versions', known.versions, 'intake', newest.intake, 'state', newest.read_state,
+                    'is_same', newest.file_size = listing.file_size and newest.modified_us = file_modified_us
+                ))
+            end as as_known
+            {%- endif %}
         from (
             select
                 *,
@@ -33,12 +46,23 @@
             from ({{ landing_listing(landing, place) }})
         ) as listing
         {%- if manifest is not none %}
-        left join (select file_path, file_size, {{ modified_us }} as modified_us from {{ manifest }} where kind = 'file') as known
+        left join (
+            select
+                file_path,
+                count(*) as versions,
+                max(struct(intake, file_size, {{ modified_us }} as modified_us, {{ 'read_state' if follows else 'cast(null as string)' }} as read_state)) as newest
+            from {{ manifest }}
+            where kind = 'file'
+            group by file_path
+        ) as known
             on listing.file_path = known.file_path
         {%- endif %}
         where state <> 'hidden'
         {%- if manifest is not none %}
-            and (known.file_path is null or known.file_size <> listing.file_size or known.modified_us <> file_modified_us)
+            and (
+                known.file_path is null or newest.file_size <> listing.file_size or newest.modified_us <> file_modified_us
+                or get_json_object(newest.read_state, '$.waits') = 'true'
+            )
         {%- endif %}
         order by listing.file_path
     {%- endset -%}
@@ -51,6 +75,7 @@
             {%- do files.append({
                 'path': row.file_path, 'size': row.file_size, 'modified_us': row.file_modified_us,
                 'glob': row.file_glob, 'has_colon': row.has_colon, 'partitions': partitions, 'place': place,
+                'known': fromjson(row.as_known) if row.as_known else none,
             }) -%}
         {%- else -%}
             {%- do unread.setdefault(row.state, []).append(row.file_path) -%}

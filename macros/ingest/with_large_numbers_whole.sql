@@ -20,7 +20,7 @@
     {%- set whole = fields.copy() -%}
     {%- if places -%}
         {%- set answers = run_query(
-            'select ' ~ tests | join(', ') ~ ' from (select make_valid_utf8(coalesce(record_json, raw_record)) as value from (' ~ landing_records(landing, files) ~ '))'
+            'select ' ~ tests | join(', ') ~ ' from (select make_valid_utf8(value) as value from (' ~ record_texts(landing, files) ~ '))'
         ).rows[0] -%}
         {%- for (name, path), is_whole in zip(places, answers) if is_whole -%}
             {%- do whole.update({name: with_leaves(whole[name], [path], 'bigint')}) -%}

@@ -1,15 +1,21 @@
 {% macro with_readability(landing, files) -%}
     {#-
         The files to take in now, each with its number and is_readable: whether Spark reads it to its end. A plain text file always
-        is. Compressed and Parquet files can be broken, and Hadoop cannot open a local name with a colon. Those are read once, all
+        is. Compressed, Parquet and Avro files can be broken, and Hadoop cannot open a local name with a colon. Those are read once, all
         together; only where that fails are they tried in parts, which also separates Parquet files in which a column has different
-        types (parquet_groups). A file is broken if the storage hands out its bytes and Spark then still cannot read it. A file that
+        types (columnar_groups). A file is broken if the storage hands out its bytes and Spark then still cannot read it. A file that
         the storage does not hand out is left for the next run.
     -#}
-    {%- set suspects, left, kept = [], {}, [] -%}
+    {%- set suspects, broken, left, kept = [], [], {}, [] -%}
     {%- for file in files -%}
-        {%- do file.update({'is_readable': true}) -%}
-        {%- if landing.format == 'parquet' or modules.re.search('(?i)\\.(gz|gzip|bz2|deflate|snappy|lz4|zstd?)$|:[^/]*$', file.path) -%}
+        {%- do file.update({'is_readable': file.reader != 'sql' or not file.plan.get('fault')}) -%}
+        {%- if landing.format == 'avro' -%}
+            {#- Spark reads all Avro files of a query by the schema of one. -#}
+            {%- do file.update({'columns': {'schema': file.plan.get('schema') or file.path}}) -%}
+        {%- endif -%}
+        {%- if file.plan.get('fault') -%}
+            {%- do broken.append(file) -%}
+        {%- elif file.reader == 'sql' and (landing.format in ['parquet', 'avro'] or modules.re.search('(?i)\\.(gz|gzip|bz2|deflate|snappy|lz4|zstd?)$|:[^/]*$', file.path)) -%}
             {%- do suspects.append(file) -%}
         {%- endif -%}
     {%- endfor -%}
@@ -22,7 +28,7 @@
             {%- set columns = columns_read_to_end(landing, [file]) if fault is none else none -%}
             {%- set out_of_range = times_out_of_range(landing, file) if landing.format == 'parquet' and columns is none and fault != 'unavailable' else none -%}
             {%- if columns is not none -%}
-                {%- do file.update({'columns': columns}) -%}
+                {%- do file.update({'columns': columns} if columns else {}) -%}
             {%- elif out_of_range is not none -%}
                 {%- do file.update({'out_of_range': out_of_range}) -%}
             {%- elif fault is not none -%}
@@ -30,11 +36,18 @@
                 {%- do left.setdefault(fault, []).append(file.path) -%}
             {%- else -%}
                 {%- do file.update({'is_readable': false}) -%}
-                {%- do exceptions.warn(landing.setting ~ ': ' ~ file.path ~ ' cannot be read to its end. The records before the fault are taken in. Land the others under a new name. The file becomes a row of ' ~ ('resequencer__failure' if landing.setting == 'resequencer__landing' else 'resequencer__rejected_inputs') ~ '.') -%}
+                {%- do broken.append(file) -%}
             {%- endif -%}
         {%- endfor -%}
         {%- do put_back('spark.sql.debug.maxToStringFields') -%}
     {%- endif -%}
+    {%- for file in broken -%}
+        {%- set outlet = 'resequencer__failure' if landing.setting == 'resequencer__landing' else 'resequencer__rejected_inputs' -%}
+        {%- do exceptions.warn(
+            landing.setting ~ ': ' ~ file.path ~ ' cannot be read to its end. The records before the fault are taken in. Land the others under a new name.'
+            ~ ' The file becomes a row of ' ~ outlet ~ '.'
+        ) -%}
+    {%- endfor -%}
     {%- for fault, paths in left.items() -%}
         {%- do _warn_of_unread_files(landing, fault, paths) -%}
         {%- do files[0].place.update({'has_others': true}) -%}

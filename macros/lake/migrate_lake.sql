@@ -1,7 +1,8 @@
 {% macro migrate_lake(unnumbered, last) -%}
     {#-
-        Brings the tables without a format number to today's format. Each step is one Delta commit, and the number comes last or in the
-        same commit. So a run that is killed leaves each table whole, and the next run does the remaining steps.
+        Brings the tables without a format number to today's format, and adds the columns that older arrivals lack.
+        Each step is one Delta commit, and the number comes last or in the same commit.
+        So a run that is killed leaves each table whole, and the next run does the remaining steps.
     -#}
     {%- for name in unnumbered -%}
         {%- set relation = model_relation(name) -%}
@@ -16,4 +17,8 @@
             {%- do run_query('alter table ' ~ relation ~ " set tblproperties ('resequencer.format' = '" ~ stored_format() ~ "')") -%}
         {%- endif -%}
     {%- endfor -%}
+    {%- set arrivals = model_relation('resequencer__arrivals') -%}
+    {%- if arrivals is not none and not has_read_state(arrivals) -%}
+        {%- do run_query('alter table ' ~ arrivals ~ ' add columns (ingested_at timestamp, is_timed_by_file boolean, fault string, read_state string)') -%}
+    {%- endif -%}
 {%- endmacro %}

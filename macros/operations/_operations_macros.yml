@@ -265,3 +265,6 @@ macros:
   - name: try_set_aside_again
     docs: {show: false}
     description: "Before a rebuild of the ledger, forgets the records that were set aside under other settings."
+  - name: check_variable_names
+    docs: {show: false}
+    description: "Stops the run over a variable that is meant as a setting and is none."

@@ -3,6 +3,9 @@
         Stops the run where a place for files cannot be listed. A place in which Spark finds no path is fine once the manifest
         in `model` has a file from there. Before that, the path may be mistyped: a folder is an error, and a glob is a warning.
     -#}
+    {%- for name, value in lower_options(landing).items() if name in ['encoding', 'charset'] and has_python() and not adapter.is_encoding(value) -%}
+        {%- do setting_error(landing.setting ~ '.options.' ~ name, 'is ' ~ value | tojson, 'the name of an encoding, such as UTF-8, UTF-16 or windows-1252') -%}
+    {%- endfor -%}
     {%- set place = landing_place(landing) -%}
     {%- if listing_rows(landing, place, 'select 1 as listed from (' ~ landing_listing(landing, place) ~ ') limit 0') is none -%}
         {%- set manifest = model_relation(model) -%}

@@ -14,7 +14,7 @@
     {#- As macro raised has written them: by other options than a row of a table (row_of_json). -#}
     {%- set record = 'from_json(' ~ sql_text(named.group(3) or '{}') ~ ', ' ~ sql_text(_struct_type(spoken)) ~ ", map('timeZone', 'UTC'))" -%}
     {%- set said = query_error(
-        'select to_json(struct((' ~ guarded_maps(settings().columns[column]) ~ ') as value)) from (select record.*, _raw, _raw_file from (select '
+        'select to_json(struct((' ~ guarded_maps(settings().columns[column]) ~ ') as value)) from (select record.*, _raw, _raw_file, now() as _raw_ingested_at from (select '
         ~ record ~ ' as record, ' ~ sql_text(raw_record) ~ " as _raw, '' as _raw_file))"
     ) -%}
     {#- An error of class 42 is one of this query. -#}

@@ -5,7 +5,7 @@
     -#}
     {%- set pattern = ruleset.time_pattern -%}
     {#- Spark's timestamps end with microseconds, so the other three digits are looked up in the text. -#}
-    {%- set digits = 'regexp_extract(' ~ text ~ ", '[.,]([0-9]+)', 1)" if pattern is none else time_fraction(pattern, text) -%}
+    {%- set digits = 'regexp_extract(' ~ text ~ ", '[:Tt][0-9]+[.,]([0-9]+)', 1)" if pattern is none else time_fraction(pattern, text) -%}
     {%- if pattern is none -%}
         {%- set time = as_utc_timestamp(text) -%}
     {%- else -%}

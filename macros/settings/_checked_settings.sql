@@ -34,7 +34,7 @@
         'arrivals_lookback': lookback,
         'deliveries': _input_setting('resequencer__deliveries', var('resequencer__deliveries', none)),
         'actions': _input_setting('resequencer__actions', var('resequencer__actions', none)),
-        'columns': _columns_setting(var('resequencer__columns', {})),
+        'columns': _columns_setting(var('resequencer__columns', {}), is_stored=relation is none or by is not none),
         'written_columns': var('resequencer__columns', {}),
         'rulesets': _checked_rulesets(),
         'subscriptions': _checked_subscriptions(),

@@ -1,4 +1,5 @@
-{% macro _columns_setting(value) -%}
+{% macro _columns_setting(value, is_stored=true) -%}
+    {#- The expressions by column. Where records are stored, current_timestamp() is when they were taken in, so a rebuild gives the same. -#}
     {%- set setting = 'resequencer__columns' -%}
     {%- if value is none -%}
         {%- do return({}) -%}
@@ -14,9 +15,17 @@
             {%- do setting_error(setting ~ '.' ~ column, 'is empty', 'a Spark SQL expression over the raw record, such as get_json_object(_raw, \'$.id\')') -%}
         {%- endif -%}
     {%- endfor -%}
-    {%- set columns = {} -%}
+    {%- set columns, now = {}, '(?is)(?:current_timestamp|now)\\s*\\(\\s*\\)|current_timestamp\\b' -%}
     {%- for column in value -%}
-        {%- do columns.update({column: with_macros(value[column])}) -%}
+        {%- set expression = with_macros(value[column]) -%}
+        {%- if is_stored and modules.re.search(now, expression | string) -%}
+            {%- set tokens = [] -%}
+            {%- for token in modules.re.findall(now ~ '|' ~ text_pattern() ~ '|`[^`]*`|[.]?\\w+|.', expression) -%}
+                {%- do tokens.append('_raw_ingested_at' if modules.re.fullmatch(now, token) else token) -%}
+            {%- endfor -%}
+            {%- set expression = tokens | join -%}
+        {%- endif -%}
+        {%- do columns.update({column: expression}) -%}
     {%- endfor -%}
     {%- do return(columns) -%}
 {%- endmacro %}

@@ -6,7 +6,7 @@
     {%- if value is none or value is not mapping or 'relation' not in value -%}
         {%- set landing = _landing_setting(value, setting) -%}
         {%- if landing is not none and landing.format == 'text' -%}
-            {%- do setting_error(setting ~ '.format', 'is text, which has no fields', 'json (one record a line), csv or parquet') -%}
+            {%- do setting_error(setting ~ '.format', 'is text, which has no fields', 'json, csv, parquet or avro') -%}
         {%- endif -%}
         {%- do return(dict(landing, relation=none) if landing is not none else none) -%}
     {%- endif -%}

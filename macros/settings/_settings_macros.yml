@@ -250,6 +250,9 @@ macros:
       - name: value
         type: any
         description: "What the vars say."
+      - name: is_stored
+        type: bool
+        description: "Whether records are copied into the arrivals table."
   - name: _correlate_setting
     docs: {show: false}
     description: "The names of the properties whose values lead to one instance, as a list, with BizTalk's names as ours."
@@ -872,3 +875,6 @@ macros:
       - name: expression
         type: string
         description: "The expression."
+  - name: text_pattern
+    docs: {show: false}
+    description: "The pattern of a text in Spark SQL, as a regular expression of Python: 'it\\'s', \"so\", r'raw\\'."

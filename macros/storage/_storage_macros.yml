@@ -319,3 +319,13 @@ macros:
   - name: check_overwrite_mode
     docs: {show: false}
     description: "Stops a model before its insert overwrite unless that replaces only the partitions that it writes (pre-hook)."
+  - name: has_python
+    docs: {show: false}
+    description: "Whether Spark's workers run Python, so that the Python readers can read files."
+  - name: has_read_state
+    docs: {show: false}
+    description: "Whether a table of arrivals has the column read_state, and the three that came with it."
+    arguments:
+      - name: table
+        type: relation
+        description: "The table of arrivals."

@@ -20,19 +20,20 @@
 
 {#-
     The raw records, as they landed, and one manifest row per file (kind `file`) in the same commit: what
-    has been read is known by the manifest alone, and a run that dies has read a file wholly or not at all.
+    has been read is known by the manifest alone, and a run that dies has stored all of its records or none.
     Every ingest writes a manifest partition of its own number, so two ingests at once collide; one that was
     overtaken between compiling its number and writing it is stopped by its last line.
 -#}
 {%- set ingest = new_ingest() -%}
 {#- A table whose cursor grows per partition: a partition stands for a file. -#}
 {%- set by_partition = settings().landing.format == 'table' -%}
+{%- set has_files = settings().landing.format not in ['table', 'kafka'] -%}
 {#- Where messages land, for the lineage alone. -#}
 {%- do source('resequencer_landing', 'messages') -%}
 
 with files as (
 
-    -- One row per new file, in order of path.
+    -- One row per new or changed file, in order of path.
     {{ landing_files_relation(ingest.files) }}
 
 ),
@@ -57,7 +58,11 @@ manifest as (
         {{ sql_text(ingest.fields | tojson) }} as record_schema,
         shiftleft(cast({{ ingest.number }} as bigint), 24) + file_number as intake,
         'file' as kind,
-        cast({{ ingest.number }} as bigint) as ingest_batch
+        cast({{ ingest.number }} as bigint) as ingest_batch,
+        timestamp_micros({{ ingest.clock_us }}) as ingested_at,
+        is_untimed as is_timed_by_file,
+        cast(null as string) as fault,
+        read_state
     from files
 
 ),
@@ -65,17 +70,21 @@ manifest as (
 numbered as (
 
     select
-        records.place,
+        files.first_place + records.place as place,
         records.file_path,
         records.raw_record,
         records.record_json,
         {{ 'records.cursor' if by_partition else 'cast(null as bigint)' }} as cursor,
         cast(null as bigint) as file_size,
-        cast(null as timestamp) as file_modified_at,
+        {{ 'timestamp_micros(files.file_modified_us)' if has_files else 'cast(null as timestamp)' }} as file_modified_at,
         cast(null as string) as record_schema,
         shiftleft(cast({{ ingest.number }} as bigint), 24) + files.file_number as intake,
-        {{ 'records.kind' if by_partition else "'record'" }} as kind,
-        cast({{ ingest.number }} as bigint) as ingest_batch
+        {{ 'records.kind' if by_partition else "if(records.is_readable, 'record', 'unreadable')" }} as kind,
+        cast({{ ingest.number }} as bigint) as ingest_batch,
+        timestamp_micros({{ ingest.clock_us }}) as ingested_at,
+        files.is_untimed as is_timed_by_file,
+        records.fault,
+        cast(null as string) as read_state
     from records
     inner join files on records.file_path = files.file_path
 
@@ -83,9 +92,9 @@ numbered as (
 
 unreadable as (
 
-    -- One row per file that could not be read to its end, as if after its last record.
+    -- One row per file that SQL could not read to its end, as if after its last record.
     select
-        cast(9223372036854775807 as bigint) as place,
+        9223372036854775807 - first_place as place,
         file_path,
         file_path as raw_record,
         cast(null as string) as record_json,
@@ -95,7 +104,11 @@ unreadable as (
         cast(null as string) as record_schema,
         shiftleft(cast({{ ingest.number }} as bigint), 24) + file_number as intake,
         'unreadable' as kind,
-        cast({{ ingest.number }} as bigint) as ingest_batch
+        cast({{ ingest.number }} as bigint) as ingest_batch,
+        timestamp_micros({{ ingest.clock_us }}) as ingested_at,
+        false as is_timed_by_file,
+        cast(null as string) as fault,
+        cast(null as string) as read_state
     from files
     where not is_readable
 

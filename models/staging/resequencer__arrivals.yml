@@ -3,9 +3,8 @@ version: 2
 models:
   - name: resequencer__arrivals
     description: >
-      What has landed, append-only: one row of kind record per raw record, and one of kind file per file
-      read, in the same commit. Exactly once: a file that the manifest names is not read again. Not
-      rebuilt by --full-refresh.
+      The records that have landed, append-only: one row of kind record per raw record, and one of kind file each time that a file
+      is read, in the same commit. So each record is taken in exactly once. Not rebuilt by --full-refresh.
     config:
       meta: {key_tested_by: resequencer__ledger}
     columns:
@@ -16,19 +15,19 @@ models:
       - name: raw_record
         description: The record as it landed (Parquet and rows of a table as JSON; of Kafka what Kafka has of it, as JSON).
       - name: record_json
-        description: The record as a JSON object, where it is not that itself (CSV, Kafka).
+        description: The record as a JSON object, where it is not that itself (CSV, Kafka, and JSON with field names in other spellings).
       - name: cursor
         description: 'Of a row of a table: the value of resequencer__arrivals_cursor as a whole number (microseconds or days since 1970).'
       - name: file_size
         description: 'Of a file, in bytes; of a partition of Kafka, of the keys and values that were read; of a partition of a table null.'
       - name: file_modified_at
-        description: 'Of a file; of a partition of Kafka, the newest timestamp that was read, or with key_type: arrival the arrival time of its last record; of a partition of a table, when the run that read it looked: its clock, or with as_of now or newest the real time.'
+        description: 'Of a file and of its records; of a partition of Kafka, the newest timestamp that was read, or with key_type: arrival the arrival time of its last record; of a partition of a table, when the run that read it looked: its clock, or with as_of now or newest the real time.'
       - name: record_schema
         description: 'Of a file: the fields inferred up to it, as JSON {name, type}.'
       - name: intake
         description: Ingest batch x 2^24 + number of the file in it.
       - name: kind
-        description: 'record, file, or unreadable: a file that could not be read to its end, besides its row of kind file. Of a table also missed: a row that turned up too late; rebuilt: behind it what was missed before is not any more.'
+        description: 'record, file, or unreadable: a record that could not be read, or a file that could not be read to its end. Of a table also missed: a row that turned up too late; rebuilt: behind it what was missed before is not any more.'
         data_tests:
           - not_null
           - accepted_values:
@@ -36,3 +35,11 @@ models:
                 values: [record, file, unreadable, missed, rebuilt]
       - name: ingest_batch
         description: 1, 2, 3 … one per ingest that found files.
+      - name: ingested_at
+        description: 'When the row was taken in: resequencer__as_of if that is a time, else the real time. Null in rows of earlier releases.'
+      - name: is_timed_by_file
+        description: No record of the file has arrived_at, so file_modified_at is the arrival time.
+      - name: fault
+        description: What a reader has found wrong with the record, with the file and the line.
+      - name: read_state
+        description: 'Of a file: its size, its checksum and the number of records that were read, as JSON. Null where Python has not seen the file.'

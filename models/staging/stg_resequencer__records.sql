@@ -2,14 +2,15 @@
 
 {%- set checked = settings() -%}
 {%- set owned = checked.arrivals_relation is none -%}
-{#- The parts of messages, and the file that their uids are made of: with subscriptions only. -#}
+{#- The parts of messages: with subscriptions only. -#}
 {%- set has_parts = has_subscriptions() -%}
-{%- set with_file = owned and (has_parts or '_raw_file' in checked.columns.values() | join(' ')) -%}
 {%- set has_text = owned and checked.landing.format == 'text' -%}
 {%- set has_rows = owned and checked.landing.format == 'table' -%}
 {#- Formats of which the fields are not the record itself. -#}
 {%- set has_json = checked.landing.format in ['csv', 'kafka'] -%}
 {%- set read_as = 'a row' if reads_rows() else ('json' if checked.landing.format == 'kafka' else checked.landing.format) -%}
+{%- set json = 'record_json' if has_json else 'coalesce(record_json, raw_record)' -%}
+{%- set without_python = checked.landing.format in ['json', 'csv'] and not has_python() -%}
 {%- set is_parquet = checked.landing.format == 'parquet' -%}
 {%- set unread = 'of a type that Spark does not read, two that differ in case only or one named _metadata' -%}
 {%- set of_columns = ' has a column ' ~ unread ~ ',' if is_parquet else '' -%}
@@ -30,19 +31,25 @@ with arrivals as (
         intake as _intake,
         place as _place,
         raw_record as _raw,
-        {% if with_file -%}
         file_path as _raw_file,
-        {% endif -%}
-        kind = 'unreadable' as _is_file,
-        {{ 'record_json' if has_json else 'raw_record' }} as _json,
-        lower({{ 'record_json' if has_json else 'raw_record' }}) as _lower
+        file_modified_at as _raw_modified_at,
+        -- Records of earlier releases have no such time.
+        coalesce(ingested_at, now()) as _raw_ingested_at,
+        case when is_timed_by_file then file_modified_at end as _file_time,
+        fault as _fault,
+        kind = 'unreadable' as _is_unreadable,
+        {{ json }} as _json,
+        lower({{ json }}) as _lower
     from {{ arrivals }}
     where kind in ('record', 'unreadable')
     {% else %}
     select
         *,
         {{ as_json('struct(*)') }} as _raw,
-        false as _is_file
+        cast(null as string) as _raw_file,
+        cast(null as timestamp) as _file_time,
+        cast(null as string) as _fault,
+        false as _is_unreadable
     from {{ checked.arrivals_relation }}
     where not ({{ lacks_cursor(checked.arrivals_cursor, fields) }})
     {% endif %}
@@ -67,7 +74,7 @@ single as (
         *,
         case
             when
-                not _is_file and is_valid_utf8(_raw) and size(records) = 2
+                not _is_unreadable and is_valid_utf8(_raw) and size(records) = 2
                 {{ "and rtrim(' \\t', _raw) like '%}'" if not has_json }}
                 then records[0]
         end as record
@@ -92,15 +99,17 @@ fields as (
     {% if has_text %}
     select
         *,
-        case when not _is_file then _raw end as value,
-        not _is_file as _is_readable,
-        not _is_file and is_valid_utf8(_raw) as _is_decoded
+        case when not _is_unreadable then _raw end as value,
+        _raw_modified_at as _file_modified_at,
+        _raw_ingested_at as _ingested_at,
+        not _is_unreadable as _is_readable,
+        not _is_unreadable and is_valid_utf8(_raw) as _is_decoded
     from arrivals
     {% elif has_rows %}
     select
         * except (_row),
         _row.*,
-        not _is_file as _is_readable,
+        not _is_unreadable as _is_readable,
         true as _is_decoded
     from (select *, {{ row_of_json('_json', fields) }} as _row from arrivals) as rows_
     {% elif owned %}
@@ -109,15 +118,20 @@ fields as (
         _intake,
         _place,
         _raw,
-        {{ '_raw_file' if with_file else 'cast(null as string)' }} as _raw_file,
-        _is_file,
+        _raw_file,
+        _raw_ingested_at,
+        _file_time,
+        _fault,
+        _is_unreadable,
         {% for column in canonical_columns() if text_path(column) is not none -%}
         {{ field_text(text_path(column), fields) }} as _text_{{ column }},
         {% endfor -%}
         {% for name in spoken_fields(fields) -%}
-        {{ typed_field(field_text([name], fields), fields[name]) }} as {{ quoted_name(name) }},
+        {%- set own = typed_field(field_text([name], fields), fields[name]) -%}
+        {%- set is_stored = name in stored_times() and fields[name] == 'timestamp' %}
+        {{ 'coalesce(' ~ own ~ ', ' ~ stored_times()[name] ~ ')' if is_stored else own }} as {{ quoted_name(name) }},
         {% endfor -%}
-        not _is_file as _is_readable,
+        not _is_unreadable as _is_readable,
         record is not null as _is_decoded
     from exactly
     {% else %}
@@ -156,11 +170,11 @@ mapped as (
         _intake as intake,
         _place as place,
         _raw,
-        _is_file,
+        _is_unreadable,
+        _file_time,
+        _fault,
         _is_decoded as is_decoded,
-        {% if has_parts -%}
-        {{ '_raw_file' if owned else 'cast(null as string)' }} as file_path,
-        {% endif -%}
+        _raw_file as file_path,
         {% for column in canonical_columns() -%}
         {{ decoded_column(column, fields, types) }} as {{ column }},
         {% endfor -%}
@@ -180,10 +194,10 @@ fenced as (
         intake,
         place,
         _raw,
-        _is_file,
-        {% if has_parts -%}
+        _is_unreadable,
+        _file_time,
+        _fault,
         file_path,
-        {% endif -%}
         decoded.*
     from mapped
         lateral view inline(array(struct(is_decoded, {{ canonical_columns() | join(', ') }}, null_time, raised))) decoded
@@ -206,7 +220,9 @@ typed as (
         ) as place,
         {%- endif %}
         _raw,
-        _is_file,
+        _is_unreadable,
+        _fault,
+        file_path,
         is_decoded,
         raised,
         cast(message_id as string) as given_message_id,
@@ -216,13 +232,12 @@ typed as (
         {{ as_integer('cast(sequence_total as string)') }} as sequence_total,
         cast(is_last as string) as is_last_text,
         try_cast(cast(is_last as string) as boolean) as is_last,
-        {{ as_utc_timestamp('arrived_at', types.arrived_at) }} as arrived_at,
+        coalesce(case when is_decoded then _file_time end, {{ as_utc_timestamp('arrived_at', types.arrived_at) }}) as arrived_at,
         coalesce(cast(arrived_at as string), null_time) as arrived_at_text,
         cast(message_type as string) as message_type,
         {{ exact_map('properties') if types.properties == 'string' else 'properties' }} as properties,
         {{ 'cast(properties as string)' if types.properties == 'string' else 'cast(null as string)' }} as properties_text,
         {% if has_parts -%}
-        file_path,
         cast(parts as string) as parts_text,
         {% endif -%}
         cast(body as string) as body
@@ -278,13 +293,20 @@ final as (
         -- What is no text could not be shown.
         {{ 'make_valid_utf8(_raw)' if owned else '_raw' }} as raw_record,
         case
-            when _is_file
+            when not is_decoded and _fault is not null then _fault
+            when _is_unreadable
                 then concat(
                     'the file cannot be read to its end: it is truncated or corrupt,',
                     '{{ of_columns }} or Spark cannot open a file of its name'
                 )
-            when not is_decoded and not is_valid_utf8(_raw) then 'the record is no UTF-8 text'
-            when not is_decoded then 'the record cannot be read as {{ read_as }}'
+            when not is_decoded
+                then concat(
+                    if(is_valid_utf8(_raw), 'the record cannot be read as {{ read_as }}', 'the record is no UTF-8 text'),
+                    {% if without_python -%}
+                    '. This target reads one record a line, in UTF-8 and by the given options. Other files need a target with Python',
+                    {% endif -%}
+                    coalesce(' ({{ 'partition' if checked.landing.format == 'kafka' else 'file' }} ' || file_path || ')', '')
+                )
             when raised is not null then raised
             when is_last_text is not null and is_last is null
                 then concat('is_last is neither true nor false: ', left(is_last_text, 200))

@@ -21,6 +21,10 @@ unit_tests:
         format: sql
         rows: |
           select
+              *, 'a.json' as file_path, cast(null as string) as record_json, cast(null as string) as fault,
+              cast(null as timestamp) as file_modified_at, cast(null as timestamp) as ingested_at, false as is_timed_by_file
+          from (
+          select
               cast(16777217 as bigint) as intake, cast(place as bigint) as place,
               to_json(named_struct('message_id', message_id, 'arrived_at', arrived_at, 'sequence_total', sequence_total)) as raw_record,
               'record' as kind
@@ -68,6 +72,7 @@ unit_tests:
               as records (place, raw_record)
           union all
           select 16777217, null, null, 'file'
+          )
     expect:
       format: csv
       rows: |
@@ -105,6 +110,6 @@ unit_tests:
         perhaps,,,false,,is_last is neither true nor false: perhaps
         d3596b6968e66e00d6447d342b90f1df,,,false,,
         697d343e5a6a193f80b2b094f96405e0,,,false,,
-        d08e9d753a6f0340edb7d6bf68f3901f,,,false,,the record cannot be read as json
-        704d9fc85430d3f7005517fc33131c6b,,,false,,the record cannot be read as json
-        c6b87e9aa9eafa2f490b9f85ba0851e6,,,false,,the record cannot be read as json
+        d08e9d753a6f0340edb7d6bf68f3901f,,,false,,the record cannot be read as json (file a.json)
+        704d9fc85430d3f7005517fc33131c6b,,,false,,the record cannot be read as json (file a.json)
+        c6b87e9aa9eafa2f490b9f85ba0851e6,,,false,,the record cannot be read as json (file a.json)

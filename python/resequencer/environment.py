@@ -57,11 +57,11 @@ class Jar:
         return f"{group}_{artifact}-{version}.jar"
 
 
-# The one place for the versions of jars: Delta, and Spark's reader of Kafka. The list is closed under what
-# these call: everything else that they name as a dependency is in pyspark already, mostly newer (Jackson,
-# Parquet, Hadoop, Log4j, SLF4J, Snappy, RoaringBitmap), or is called by none of them (jackson-datatype-jdk8,
-# javax.annotation). A second copy of a library on Spark's class path would make it a matter of luck which one
-# is loaded.
+# The one place for the versions of jars: Delta, and Spark's readers of Kafka and Avro. The list is closed
+# under what these call: everything else that they name as a dependency is in pyspark already, mostly newer
+# (Jackson, Parquet, Avro, Hadoop, Log4j, SLF4J, Snappy, RoaringBitmap), or is called by none of them
+# (jackson-datatype-jdk8, javax.annotation). A second copy of a library on Spark's class path would make it a
+# matter of luck which one is loaded.
 JARS = (
     Jar(
         "io.delta:delta-spark_4.1_2.13:4.4.0",
@@ -94,6 +94,10 @@ JARS = (
     Jar(
         "org.apache.spark:spark-token-provider-kafka-0-10_2.13:4.1.1",
         "e510adc37b03d01d0a190d0dab472b5538e05eaa77454f7e9477156d7a6820ae",
+    ),
+    Jar(
+        "org.apache.spark:spark-avro_2.13:4.1.1",
+        "6a19d90bc3b6e88d8db0fa36a19273aa10fea2dbd7a62bb60e4cedd73051b32d",
     ),
     Jar(
         "org.apache.kafka:kafka-clients:3.9.1",

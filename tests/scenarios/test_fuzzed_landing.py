@@ -128,9 +128,9 @@ def test_broken_csv(project: Project) -> None:
         )
     }
     assert released.pop("cut") in (49, 50)
-    assert released == {"bom": 3, "crlf": 3, "name": 3, "hostile": 3, "latin": 2}
-    assert unreadable(project) == Counter(["cut.csv.gz", "header.csv.gz", "words.csv.gz", "10:30:00.csv"])
-    assert project.verdict_counts()["failure/undecodable"] == 4 + 2
+    assert released == {"bom": 3, "crlf": 3, "name": 3, "hostile": 3, "latin": 2, "colon": 3}
+    assert unreadable(project) == Counter(["cut.csv.gz", "header.csv.gz"])
+    assert project.verdict_counts()["failure/undecodable"] == 2 + 4
 
 
 @pytest.mark.usefixtures("verdicts_only")

@@ -408,7 +408,7 @@ def test_a_line_of_csv_with_too_many_columns(project: Project) -> None:
     good = "m-{0},s,{0},1767225600000"
     project.land(
         "part-1.csv",
-        ["message_id,sequence_id,sequence_number,received", good.format(1), "," * 25_000, good.format(2)],
+        ["message_id,sequence_id,sequence_number,received", good.format(1), "x," * 25_000, good.format(2)],
     )
     project.run(as_of=AFTER)
     assert project.verdict_counts() == {"released": 2, "failure/undecodable": 1}

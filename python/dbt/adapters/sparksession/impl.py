@@ -18,6 +18,7 @@ from dbt_common.clients.agate_helper import empty_table
 from dbt_common.exceptions import DbtRuntimeError
 from pyspark import SparkContext
 
+from dbt.adapters.sparksession import landing
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager
 from dbt.adapters.sparksession.errors import ComputationError, ConfigurationError
 from dbt.adapters.sparksession.kafka import KafkaError, Partition, has_client, list_partitions
@@ -244,6 +245,37 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
                 return list_partitions(jvm, options, topics) if has_client(jvm) else None
             except KafkaError as error:
                 _stop(f"{setting} cannot be read: {error}. Fix: check the brokers and the Kafka options.")
+
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def survey_files(
+        self, reader: Mapping[str, Any], files: Sequence[Mapping[str, Any]], contents: str | None
+    ) -> dict[str, dict[str, Any]]:
+        """Who reads each new landing file (landing.py); not over Thrift."""
+        with self._at_work(f"look at {len(files)} files"):
+            return landing.survey(self.config.credentials.server_side_parameters, reader, files, contents)
+
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def read_files(
+        self, view: str, reader: Mapping[str, Any], files: Sequence[Mapping[str, Any]], contents: str | None
+    ) -> None:
+        """Creates a temporary view of the records that Python reads (landing.py); not over Thrift."""
+        with self._at_work(f"create the view {view} of {len(files)} files"):
+            landing.read(self.config.credentials.server_side_parameters, view, reader, files, contents)
+
+    @available  # type: ignore[untyped-decorator]
+    def is_encoding(self, name: str) -> bool:
+        """Whether Python knows a text encoding of this name."""
+        try:
+            "a".encode(name)
+        except (LookupError, ValueError):
+            return False
+        return True
+
+    @available  # type: ignore[untyped-decorator]
+    def project_variable_names(self) -> list[str]:
+        """The names under `vars:` in the root project, with those under its key `resequencer`."""
+        variables = self.config.vars.to_dict()
+        return [str(name) for name in (*variables, *(variables.get(_PACKAGE) or {}))]
 
     @contextmanager
     def _at_work(self, what: str) -> Iterator[None]:

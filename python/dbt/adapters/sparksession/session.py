@@ -67,7 +67,7 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
     with _starting:
         _check_can_start(parameters)
         _clear_scratch(parameters)
-        if _has_workers_here(parameters):
+        if has_workers_here(parameters):
             # Spark would take the first python3 of the PATH for its workers, without this one's packages.
             python = os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
             if python == sys.executable and "spark.remote" not in parameters:
@@ -97,7 +97,8 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
         return session
 
 
-def _has_workers_here(parameters: Mapping[str, str]) -> bool:
+def has_workers_here(parameters: Mapping[str, str]) -> bool:
+    """Whether Spark's workers run on this machine."""
     return parameters.get("spark.master", "").startswith("local")
 
 
@@ -124,7 +125,7 @@ def ship_package(parameters: Mapping[str, str]) -> None:
         parameters: `server_side_parameters` of the profile.
     """
     global _archives
-    if _has_workers_here(parameters):
+    if has_workers_here(parameters):
         return
     with _starting:
         if _session is None or _session in _shipped:

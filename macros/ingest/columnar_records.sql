@@ -1,0 +1,36 @@
+{% macro columnar_records(landing, files) -%}
+    {#-
+        The rows of Parquet or Avro files, one reader for those that go together (columnar_groups). Of one that cannot be read to its end, those before the fault; without its footer it has none. A time
+        that Spark has no room for is the number that stands in the file.
+    -#}
+    {%- set readers = [] -%}
+    {%- for group in columnar_groups(files | rejectattr('out_of_range', 'defined') | list) -%}
+        {%- if group[0].reader == 'python' -%}
+            {%- do readers.append({'view': group[0].view, 'files': group}) -%}
+        {%- elif group[0].is_readable or landing_view(landing.format, landing, group) is not none -%}
+            {%- do readers.append({'relation': landing_relation(landing.format, landing, group), 'files': group, 'fields': '*'}) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- for file in files | selectattr('out_of_range', 'defined') -%}
+        {%- do readers.append({'relation': file.out_of_range.table, 'files': [file], 'fields': file.out_of_range.fields}) -%}
+    {%- endfor -%}
+    {%- set records -%}
+    {%- for reader in readers %}
+    {%- if reader.view %}
+    select file_path, place, {{ as_json('record') }} as raw_record, cast(null as string) as record_json
+    from {{ reader.view }}
+    where file_path in ({{ file_paths(reader.files) }})
+    {%- else %}
+    select
+        _metadata.file_path as file_path,
+        {{ '_metadata.row_index' if landing.format == 'parquet' else place_in_file() }} as place,
+        {{ as_json('struct(' ~ reader.fields ~ ')') }} as raw_record,
+        cast(null as string) as record_json
+    from {{ reader.relation }}
+    where _metadata.file_path in ({{ file_paths(reader.files) }})
+    {%- endif %}
+    {{ 'union all' if not loop.last }}
+    {%- endfor -%}
+    {%- endset -%}
+    {{- _with_partition_fields(records, files) if readers else no_records() -}}
+{%- endmacro %}

@@ -1,0 +1,46 @@
+{% macro with_plans(landing, files, manifest=none, clock_us=0) -%}
+    {#-
+        The files to take in now, each with who reads it. Without Python, and for large remote files, that is always SQL.
+          reader  sql, python, or nobody where a changed file has no new record
+          plan    what Python has found out (python/resequencer/reading/survey.py), else an empty mapping
+          view    the temporary view with the records that Python reads
+    -#}
+    {%- set surveyed, kept, told = [], [], {} -%}
+    {%- for file in files -%}
+        {%- set before = fromjson(file.known.state) if file.known else none -%}
+        {%- set may_wait = clock_us - file.modified_us | int < 3600 * 10 ** 6 -%}
+        {%- set is_surveyed = has_python() and (file.place.folder.scheme == 'file' or file.size | int <= 128 * 1024 * 1024) -%}
+        {%- if before and (not is_surveyed or (file.known.is_same and may_wait)) -%}
+            {%- do told.setdefault('waiting' if is_surveyed else 'changed', []).append(file.path) -%}
+        {%- elif is_surveyed -%}
+            {%- do surveyed.append(dict(file, before=_with_stored_count(landing, manifest, file, before), may_wait=may_wait)) -%}
+        {%- else -%}
+            {%- do kept.append(dict(file, reader='sql', plan={})) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- set reader = reader_settings(landing) if surveyed else none -%}
+    {%- set plans = adapter.survey_files(reader, surveyed, _file_contents(landing, surveyed, skips_faulty=true)) if surveyed else {} -%}
+    {%- set by_schema = {} -%}
+    {%- for file in surveyed -%}
+        {%- set plan = plans.get(file.path) -%}
+        {%- if plan is none -%}
+            {%- do told.setdefault('unavailable', []).append(file.path) -%}
+        {%- else -%}
+            {%- do file.update({'reader': plan.reader, 'plan': plan}) -%}
+            {%- do kept.append(file) -%}
+            {%- do by_schema.setdefault(plan.schema, []).append(file) if plan.reader == 'python' -%}
+            {%- do told.setdefault('waiting', []).append(file.path) if plan.state.waits -%}
+            {%- do told.setdefault('replaced', []).append(file.path) if plan.is_replaced -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- if kept | selectattr('reader', 'eq', 'sql') | list | length < files | length -%}
+        {%- do files[0].place.update({'has_others': true}) -%}
+    {%- endif -%}
+    {%- for group in by_schema.values() -%}
+        {%- set view = landing.setting ~ '_records_' ~ loop.index -%}
+        {%- do adapter.read_files(view, reader, group, _file_contents(landing, group)) -%}
+        {%- for file in group -%}{%- do file.update({'view': view}) -%}{%- endfor -%}
+    {%- endfor -%}
+    {%- for reason, paths in told.items() -%}{%- do _warn_of_unread_files(landing, reason, paths) -%}{%- endfor -%}
+    {%- do return(kept | sort(attribute='path', case_sensitive=true)) -%}
+{%- endmacro %}

@@ -1,0 +1,37 @@
+"""Gives the macros that take in files the Python readers (`resequencer.reading`)."""
+
+import json
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from dbt.adapters.sparksession.session import has_workers_here, ship_package, spark_session
+from resequencer.reading.model import Settings
+
+Listed = Sequence[Mapping[str, Any]]
+
+
+def survey(
+    parameters: Mapping[str, str], reader: Mapping[str, Any], files: Listed, contents: str | None
+) -> dict[str, dict[str, Any]]:
+    """The plan of each file that the storage hands out, by its path."""
+    # A run without new files need not import pyarrow.
+    from resequencer.reading.on_spark import plans_of
+
+    spark = spark_session(parameters)
+    ship_package(parameters)
+    is_local = has_workers_here(parameters) and "spark.remote" not in parameters
+    return plans_of(spark, Settings(**_plain(reader)), _plain(files), contents, is_local)
+
+
+def read(
+    parameters: Mapping[str, str], view: str, reader: Mapping[str, Any], files: Listed, contents: str | None
+) -> None:
+    """Creates a temporary view of the files' planned records."""
+    from resequencer.reading.on_spark import create_view
+
+    create_view(spark_session(parameters), view, Settings(**_plain(reader)), _plain(files), contents)
+
+
+def _plain(value: Any) -> Any:
+    """A copy without Jinja's and dbt's types, which the workers may not have."""
+    return json.loads(json.dumps(value))
