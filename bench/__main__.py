@@ -39,6 +39,10 @@ java          `dbt run` over ten rows with the profile's Java options beside tho
               runs (java-short), over many beside none (java-long)
 k             a run over a topic of four partitions, and (k-ingest) its ingest alone, beside    1,000,000  none
               Spark's own read of the topic and write
+files-clean   a run over clean JSON Lines, beside the project in --baseline (default: itself)   500,000    1.05
+files-csv     a run over CSV with semicolons and quoted line breaks, beside clean CSV           1,000,000  3
+files-array   a run over a JSON array of 1 GB, in the default 2 GB                              –          ends well
+files-old     a run with nothing new over 50,000 files that were read, beside 5,000             –          2
 follow        `make follow`: from a file's landing to its messages in released, beside a warm   –          none lost
               `dbt run` in turn; then growth of time and memory over many runs, and kills              1.1
 p             four processors on 1,000 sessions, beside the same without order; p-next: from  3,000      3
@@ -57,7 +61,7 @@ import os
 import tempfile
 from pathlib import Path
 
-from bench import cold, following, kafka, measures, messagebox, poison, processors, report
+from bench import cold, files, following, kafka, measures, messagebox, poison, processors, report
 from bench.lake import ROOT, Lake
 
 MILLION = 1_000_000
@@ -65,7 +69,7 @@ ROWS = {
     "a": 2 * MILLION, "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
-    "k": MILLION, "follow": 0, "p": 0, "soak": 0,
+    "k": MILLION, "follow": 0, "p": 0, "soak": 0, "files-clean": 500_000, "files-csv": MILLION, "files-array": 0, "files-old": 0,
 }  # fmt: skip
 """Each with how many arrivals are generated for it."""
 GROUPS = {
@@ -96,6 +100,7 @@ def main() -> None:
     parser.add_argument(
         "--subscriptions", type=int, default=10_000, help="of rows m10k and mp; of m1k a tenth of them"
     )
+    parser.add_argument("--baseline", type=Path, default=ROOT, help="another checkout, for row files-clean")
     parser.add_argument("--soak-runs", type=int, default=200)
     parser.add_argument(
         "--java-options",
@@ -161,6 +166,14 @@ def main() -> None:
             add(*cold.java_options(lake, counts["java"], rounds, arguments.java_options))
         if "k" in chosen:
             add(*kafka.from_a_topic(lake, counts["k"], rounds))
+        if "files-clean" in chosen:
+            add(files.clean(lake, counts["files-clean"], rounds, arguments.baseline.absolute()))
+        if "files-csv" in chosen:
+            add(files.unusual_csv(lake, counts["files-csv"], rounds))
+        if "files-array" in chosen:
+            add(files.large_array(lake))
+        if "files-old" in chosen:
+            add(files.already_read(lake, rounds))
         if "follow" in chosen:
             for measure in following.follow(lake, arguments.landings):
                 add(measure)

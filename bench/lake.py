@@ -60,9 +60,9 @@ class Lake:
             if timing["name"] in (phases or ("execute",))
         )
 
-    def elapsed(self) -> float:
+    def elapsed(self, project: Path = ROOT) -> float:
         """Seconds of the last command after dbt had read the project, which it reads again only if settings have changed."""
-        return float(json.loads((self.target() / "run_results.json").read_text())["elapsed_time"])
+        return float(json.loads((self.target(project) / "run_results.json").read_text())["elapsed_time"])
 
     def run(self, arrivals: str, schema: str, *arguments: str, **settings: Any) -> float:
         """One `dbt run` of the project over an arrivals table; seconds."""
