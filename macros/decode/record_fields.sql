@@ -29,7 +29,8 @@
     {%- if checked.landing.schema is not none -%}
         {%- do others.update(schema_fields(checked.landing.schema)) -%}
     {%- endif -%}
-    {%- for name in others if name | lower not in canonical_columns() -%}
+    {#- The Body of an Avro record is bytes, which an expression must be able to cast. -#}
+    {%- for name in others if name | lower not in canonical_columns() or (checked.landing.format == 'avro' and others[name] == 'binary') -%}
         {%- do fields.update({name: others[name]}) -%}
     {%- endfor -%}
     {%- do return(fields) -%}

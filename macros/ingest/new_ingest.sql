@@ -27,7 +27,8 @@
     {#- What has its type keeps it, so the records are looked at only for what is not known yet. -#}
     {#- A record may have a field of its own with the name of a stored time. -#}
     {%- set times = wanted_names() | select('in', stored_times()) | reject('in', fields) | list if files else [] -%}
-    {%- if files and landing.schema is none and (times or columns_problem(addressed_fields(record_fields(fields)), record_fields(fields)) is not none) -%}
+    {%- set may_be_bytes = landing.format == 'avro' and wanted_names() and not fields -%}
+    {%- if files and landing.schema is none and (times or may_be_bytes or columns_problem(addressed_fields(record_fields(fields)), record_fields(fields)) is not none) -%}
         {%- set fields = inferred_fields(landing, files, fields) -%}
         {%- for name in times -%}{%- do fields.setdefault(name, 'timestamp') -%}{%- endfor -%}
     {%- endif -%}

@@ -5,11 +5,14 @@
     -#}
     {%- for is_readable in [true, false] -%}
         {%- set group = files | selectattr('is_readable', 'equalto', is_readable) | list -%}
+        {#- Spark lists the files again. Lines that Python has not surveyed may be unfinished. -#}
+        {%- set sizes = group | map(attribute='size') | unique | join(', ') if group | selectattr('plan') | list | length == group | length else none -%}
+        {%- set grown = "raise_error(_metadata.file_path || ' has changed during the run. Nothing is taken in, and the next run reads it.')" -%}
         {%- if group %}
     {{ 'union all' if not is_readable and group | length < files | length }}
     select
         _metadata.file_path as file_path,
-        {{ place_in_file() }} as place,
+        {{ 'if(_metadata.file_size in (' ~ sizes ~ '), ' ~ place_in_file() ~ ', ' ~ grown ~ ')' if sizes else place_in_file() }} as place,
         {{ 'value' if landing.format == 'text' else "case when startswith(value, '\ufeff') then substr(value, 2) else value end as value" }}
     from {{ landing_relation('text', landing, group) }}
     where _metadata.file_path in ({{ file_paths(group) }})

@@ -6,9 +6,12 @@
           view    the temporary view with the records that Python reads
     -#}
     {%- set surveyed, kept, told = [], [], {} -%}
+    {%- set now_us = modules.datetime.datetime.now().timestamp() * 10 ** 6 -%}
     {%- for file in files -%}
         {%- set before = fromjson(file.known.state) if file.known else none -%}
-        {%- set may_wait = clock_us - file.modified_us | int < 3600 * 10 ** 6 -%}
+        {#- A fixed clock before the file's time would never get an hour past it. -#}
+        {%- set age_us = (clock_us if clock_us >= file.modified_us | int else now_us) - file.modified_us | int -%}
+        {%- set may_wait = age_us < 3600 * 10 ** 6 -%}
         {%- set is_surveyed = has_python() and (file.place.folder.scheme == 'file' or file.size | int <= 128 * 1024 * 1024) -%}
         {%- if before and (not is_surveyed or (file.known.is_same and may_wait)) -%}
             {%- do told.setdefault('waiting' if is_surveyed else 'changed', []).append(file.path) -%}

@@ -66,6 +66,7 @@ def test_the_last_row_needs_no_line_end_unless_its_writer_writes_them():
     first, records = taken("message_id,body\n1,a", CSV)
     assert bodies(records) == ["a"]
     assert bodies(taken("message_id,body\n1,a\n2,b", CSV, first.state)[1]) == ["b"]
+    assert bodies(taken("message_id,body\n1,ab\n2,b", CSV, first.state)[1]) == ["ab"]
     ended, _ = taken("message_id,body\n1,a\n", CSV)
     plan, records = taken("message_id,body\n1,a\n2,b", CSV, ended.state)
     assert (records, plan.state.waits) == ([], True)

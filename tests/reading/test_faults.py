@@ -88,6 +88,9 @@ def test_a_workbook_is_one_failure():
         ("sep=,\nmessage_id;body\n1;a,b\n", {"sep": ";"}, {"message_id": "1", "body": "a,b"}),
         ("message_id||body\n1||'a||\nb'\n", {"sep": "||", "quote": "'"}, {"message_id": "1", "body": "a||\nb"}),
         ("#x\nmessage_id,body\n#1,a\n2,NULL\n", {"comment": "#", "nullvalue": "NULL"}, {"message_id": "2"}),
+        ("# has: x, message_id, body\nmessage_id,body\n1, a\n", {}, {"message_id": "1", "body": " a"}),
+        ("\ufeffmessage_id,body\n\ufeffmessage_id,body\n1,a\n", {}, {"message_id": "1", "body": "a"}),
+        ('message_id;body\n 1 ;" a "\n', dict.fromkeys(["ignoreleadingwhitespace", "ignoretrailingwhitespace"], "true"), {"message_id": "1", "body": " a "}),
         ("1;a\n", {"header": "false"}, {"_c0": "1", "_c1": "a"}),
         ("body;x;X;\na;1;2\n", {}, {"body": "a", "x1": "1", "X2": "2"}),
         ("is_last;isLast\n1;0\n", {}, {"is_last": "1", "isLast": "0"}),
@@ -100,6 +103,10 @@ def test_a_form_of_csv(content, options, fields):
 def test_another_spelling_keeps_the_digits_of_its_number():
     (record,) = read('{"sequenceNumber": 9007199254740993.0, "body": {"isLast": 1}}', "json")
     assert record.json == record.text[:-1] + ',"sequence_number":9007199254740993.0}'
+
+
+def test_another_spelling_in_the_last_line_only():
+    assert fields_of(read(f'{A}\n{{"isLast": true}}\n', "json"))[1]["is_last"] is True
 
 
 def test_envelopes_in_a_line_are_split_for_the_setting_records():

@@ -39,7 +39,6 @@ UNDECODABLE: list[Callable[[random.Random], bytes]] = [
     lambda r: b"true",
     lambda r: b"just words",
     lambda r: b'{"message_id": "tail"} tail',
-    lambda r: b'{"message_id": "closed early"}, "body": "x"}',
     lambda r: b"\xfd\xfe\x00\x01",
     lambda r: b'{"message_id": "latin", "body": "caf\xe9"}',
     lambda r: b'{"message_id": "half a character", "body": "\xf0\x9f\xa6"}',

@@ -24,7 +24,7 @@ OTHERS = [
 # cannot be compared (maps).
 STORED = {
     "resequencer__ledger": "select * except (batch, properties), batch.number, batch.clock, batch.arrivals_to, properties['kind'] from {}",
-    "resequencer__arrivals": "select * except (file_modified_at) from {}",
+    "resequencer__arrivals": "select * except (file_modified_at, ingested_at) from {}",
     "resequencer__inputs": "select * except (record, place), to_json(record), if(kind = 'file', null, place) from {}",
     "resequencer__subscription_versions": "select * from {}",
     # Nor which run decided, since who goes on after a crash is another one.

@@ -109,7 +109,7 @@ def test_broken_csv(project: Project) -> None:
         "crlf.csv": lines(header, *rows("crlf", 1, 3)).replace(b"\n", b"\r\n"),
         "cut.csv.gz": whole[:-9],
         "header.csv.gz": whole[:10],
-        "words.csv.gz": b"no gzip",
+        "words.csv.gz": b"no gzip\n",
         "${spark.app.name}{{ raise }}'.csv": lines(header, *rows("name", 1, 3)),
         "hostile.csv": lines(f"{header},\"'; drop table x; --{{{{ 1/0 }}}}${{env:HOME}}`\"", *(f"{r},x" for r in rows("hostile", 1, 3))),
         "latin.csv": lines(header, *rows("latin", 1, 1)) + b"latin,2,2026-03-01T10:00:00Z,caf\xe9\n" + lines(*rows("latin", 2, 2)),

@@ -188,8 +188,8 @@ def test_malformed_records_fail_and_the_good_around_them_pass(project: Project) 
     good = [message(n, n) for n in range(1, 6)]
     bad: list[dict[str, Any] | str] = [
         '{"message_id": "broken", "sequence_id": "example"',
-        '{"message_id": "two", "sequence_id": "a"}{"message_id": "three", "sequence_id": "a"}',
-        '[1, 2, 3]', 'null', '42', 'just words', '{"message_id": "tail"} tail',
+        '{"message_id": "two", "sequence_id": "a"}, "message_id": "three"}',
+        '[1, 2, 3]', 'true', '42', 'just words', '{"message_id": "tail"} tail',
         message(6, 6, message_id="no-sequence", sequence_id=None),
         message(6, 6, message_id="empty-sequence", sequence_id=""),
         message(6, 6, message_id="no-number", sequence_number=None),

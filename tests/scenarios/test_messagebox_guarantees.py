@@ -78,7 +78,10 @@ def run(box: Box, what: Run, *arguments: str) -> None:
 
 
 def land_what_is_no_message(box: Box) -> None:
-    box.project.land("0.json", ["not json", {"message_id": "without a time", "properties": {"t": "x"}}])
+    box.project.land(
+        "0.json",
+        ["not json", {"message_id": "without a time", "arrived_at": "never", "properties": {"t": "x"}}],
+    )
 
 
 def contents(project: Project) -> dict[str, list[str]]:

@@ -23,6 +23,8 @@ _BLOCK_SIZE = 1 << 20
 _ENDINGS = {".gz": "gzip", ".bz2": "bzip2"}
 _BOM = "\ufeff".encode()
 _ENVELOPES = re.compile(rb"[}\]][ \t]*[{\[]")
+# The first record shows how names are spelled. But only the last one may have isLast or sequenceTotal.
+_LATE_NAMES = {"is_last": b'sLast"', "sequence_total": b'equenceTotal"'}
 _VALIDATE_ONLY = arrow_json.ParseOptions(pa.schema({"\0": pa.null()}), unexpected_field_behavior="ignore")
 
 
@@ -46,7 +48,7 @@ def clean_count(file: File, settings: Settings) -> int | None:
             count_in, header_lines = partial(_csv_count, layout), int(layout.header is not None)
         else:
             next(decoded(file, settings), None)
-            count_in = _json_count if settings.format == "json" else partial(_text_count, settings)
+            count_in = partial(_json_count if settings.format == "json" else _text_count, settings)
         return sum(count_in(block, lines) for block, lines in _blocks(file, settings)) - header_lines
     except (_NotCleanError, BrokenFileError, UnicodeDecodeError, pa.ArrowException):
         return None
@@ -91,9 +93,10 @@ def _blocks(file: File, settings: Settings) -> Iterator[tuple[bytes, list[bytes]
         yield block, lines
 
 
-def _json_count(block: bytes, lines: list[bytes]) -> int:
+def _json_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:
     """Each line must be one valid object."""
     _require(block[:1] == b"{" and block[-1:] == b"}" and block.count(b"}\n{") == len(lines) - 1)
+    _require(not any(ending in block for name, ending in _LATE_NAMES.items() if name in settings.unmapped))
     if max(map(len, lines)) > 2 * MAX_DEPTH:
         _require(all(line.count(b"{") + line.count(b"[") <= MAX_DEPTH for line in lines))
     at_once = arrow_json.ReadOptions(use_threads=False, block_size=len(block) + 1)

@@ -94,7 +94,8 @@ def _with_header(tables: dict[Dialect, list[Row]], first_line: int, settings: Se
             known = len(expected & {plain_name(cell.strip().strip(dialect.quote)) for cell in row.cells})
             # One known name may be a record's text, or the name of a group of columns.
             if known > 1 or (known and is_below_titles):
-                candidates.append(((min(known, 2), -row.line, known), dialect, row))
+                is_comment = row.text.startswith("#")
+                candidates.append(((min(known, 2), not is_comment, -row.line, known), dialect, row))
             is_below_titles = is_below_titles and sum(map(bool, row.cells)) < 2
     if candidates:
         _, dialect, header = max(candidates, key=lambda candidate: candidate[0])

@@ -11,7 +11,7 @@ from resequencer.reading.content import BrokenFileError
 from resequencer.reading.csv_layout import HEAD_LINES, Layout, layout_of
 from resequencer.reading.csv_rows import rows_of
 from resequencer.reading.lines import Line, lines_of
-from resequencer.reading.model import Record, Settings, other_spellings, too_long
+from resequencer.reading.model import Record, Settings, other_spellings, text_size_fault, too_long
 
 
 def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = None) -> Iterator[Record]:
@@ -23,7 +23,9 @@ def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = 
     keys = [f"{quoted(name)}:" for name in (*names, *spellings)]
     copied = [names.index(name) for name in spellings.values()]
     null = settings.options.get("nullvalue", "")
-    trims_start, trims_end = map(settings.is_on, ("ignoreleadingwhitespace", "ignoretrailingwhitespace"))
+    trims_end = settings.is_on("ignoretrailingwhitespace")
+    # Files that were joined keep their byte order marks.
+    marked_header = f"\ufeff{layout.header.text}" if layout.header else None
     # A separator at the end of the header makes no column that a row needs.
     needed = len(list(dropwhile(lambda cell: not cell.strip(), reversed(header or names))))
 
@@ -31,7 +33,7 @@ def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = 
         if len(text) > settings.max_record_size:
             yield too_long(text, line, settings)._replace(is_open=is_open)
             continue
-        if not fault and (cells == header or not "".join(cells).strip(" \t")):
+        if not fault and (cells == header or text == marked_header or not "".join(cells).strip(" \t")):
             continue
         if not fault and (len(cells) < needed or any(cells[len(names) :])):
             fault = _width_fault(len(cells), layout)
@@ -41,14 +43,12 @@ def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = 
             continue
         if len(cells) != len(names):
             cells = (cells + [""] * len(names))[: len(names)]
-        if trims_start:
-            cells = [cell.lstrip(" \t") for cell in cells]
         if trims_end:
-            cells = [cell.rstrip(" \t") for cell in cells]
+            cells = [cell if f"{cell}{dialect.quote}" in text else cell.rstrip(" \t") for cell in cells]
         if copied:
             cells += [cells[place] for place in copied]
         fields = [key + quoted(cell) for key, cell in zip(keys, cells, strict=True) if cell and cell != null]
-        yield Record(text, f"{{{','.join(fields)}}}", None, line, True, is_open)
+        yield Record(text, f"{{{','.join(fields)}}}", text_size_fault(text), line, True, is_open)
 
 
 def layout_and_lines(chunks: Iterable[str], settings: Settings) -> tuple[Layout, Iterator[Line]]:

@@ -13,11 +13,10 @@ from itertools import accumulate
 from typing import Any
 
 from resequencer.reading.content import BrokenFileError
-from resequencer.reading.model import SHOWN_SIZE, Record, Settings, other_spellings, too_long
+from resequencer.reading.model import SHOWN_SIZE, Record, Settings, other_spellings, text_size_fault, too_long
 
 MAX_DEPTH = 990
-MAX_TEXT_SIZE = 20_000_000
-"""Spark's JSON parser has these two limits."""
+"""Spark's JSON parser reads no deeper record."""
 
 # Groups are atomic and not possessive, because Python before 3.11.5 matches possessive groups wrongly.
 _STRING = r'"(?>(?:[^"\\\r\n]++|\\[^\r\n])*)"'
@@ -140,13 +139,11 @@ def _whole_object(text: _Window) -> dict[str, Any] | None:
 
 def _record(text: _Window, value: dict[str, Any], settings: Settings) -> Record:
     record = text.buffer[text.start : text.at]
-    fault = None
+    fault = text_size_fault(record)
     if len(record) > settings.max_record_size:
         return too_long(record, text.line(), settings)
     if len(record) > 2 * MAX_DEPTH and _is_too_deep(record):
         return _too_deep(record, text.line())
-    if len(record) > MAX_TEXT_SIZE:
-        fault = f"the record has a text of more than {MAX_TEXT_SIZE:,} characters, which Spark cannot read"
     spellings = {} if settings.splits else other_spellings(value, settings)
     fields = None
     if spellings:

@@ -175,8 +175,11 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
     total = tally.finished + len(tally.open_records)
     waits = False
     if tally.open_records and tally.known < total and may_wait and settings.follows:
-        # Many writers leave out the last line end. One that has appended to finished lines does not.
-        ends_its_lines = before is not None and not before.open_records
+        # Many writers leave out the last line end. One that has appended to a finished line, or has continued
+        # an open one, does not.
+        ends_its_lines = before is not None and (
+            not before.open_records or tally.known < before.count + len(before.open_records)
+        )
         waits = tally.is_open_faulty or ends_its_lines or _is_being_written(file, settle=True)
     stop = max(tally.finished, tally.known) if waits else total
     state = replace(
