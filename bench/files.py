@@ -29,7 +29,7 @@ def clean(lake: Lake, count: int, rounds: int, baseline: Path) -> Measure:
 
 def unusual_csv(lake: Lake, count: int, rounds: int) -> Measure:
     """files-csv: a first run over semicolons and quoted line breaks, beside clean CSV."""
-    sides = []
+    sides: list[Callable[[], float]] = []
     for separator, body in ((";", "x" * 50 + "\n" + "x" * 49), (",", "x" * 100)):
         landing = _folder(lake, f"csv_{len(sides)}")
         with (landing / "a.csv").open("w", newline="") as file:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import asdict
+from functools import partial
 from typing import Any
 
 import pyarrow as pa
@@ -77,7 +78,7 @@ def create_view(
         schema = StructType().add("file_path", StringType()).add("place", LongType()).add("record", record)
         frame = _for_each(spark, files, contents, _parquet_batches, schema)
     else:
-        frame = _for_each(spark, files, contents, lambda *file: _text_batches(*file, settings), _RECORDS)
+        frame = _for_each(spark, files, contents, partial(_text_batches, settings=settings), _RECORDS)
         # By way of bytes, a record that is no UTF-8 is stored as it is.
         raw = "cast(raw as string) as raw_record"
         frame = frame.selectExpr("file_path", "place", raw, "record_json", "fault", "is_readable")
