@@ -40,7 +40,7 @@
         {%- do files[0].place.update({'has_others': true}) -%}
     {%- endif -%}
     {%- for group in by_schema.values() -%}
-        {%- set view = landing.setting ~ '_records_' ~ loop.index -%}
+        {%- set view = 'records_' ~ loop.index ~ '_of_' ~ landing.setting -%}
         {%- do adapter.read_files(view, reader, group, _file_contents(landing, group)) -%}
         {%- for file in group -%}{%- do file.update({'view': view}) -%}{%- endfor -%}
     {%- endfor -%}
