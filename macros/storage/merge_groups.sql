@@ -5,9 +5,14 @@
         resequencer__tidy_every squared. One commit, beside which others write on.
     -#}
     {%- set merged = kind_column ~ ' in ' ~ sql_texts(kinds) ~ ' and ' ~ column ~ ' > ' ~ after ~ ' and ' ~ column ~ ' <= ' ~ number -%}
+    {#- The insert goes by position, and columns that a later release has added stand behind the partition's. -#}
+    {%- set values = [] -%}
+    {%- for row in run_query('describe query select * from ' ~ relation).rows -%}
+        {%- do values.append('cast(' ~ number ~ ' as bigint) as ' ~ column if row[0] == column else '`' ~ row[0] ~ '`') -%}
+    {%- endfor -%}
     {%- do run_query(
         'insert into ' ~ relation ~ ' replace where ' ~ merged
-        ~ ' select /*+ rebalance(' ~ kind_column ~ ') */ * except (' ~ column ~ '), cast(' ~ number ~ ' as bigint) as ' ~ column
+        ~ ' select /*+ rebalance(' ~ kind_column ~ ') */ ' ~ values | join(', ')
         ~ ' from ' ~ relation ~ ' where ' ~ merged
     ) -%}
 {%- endmacro %}
