@@ -21,9 +21,9 @@
         true as is_readable
     from (
         select *, {{ tried_text(as_json(parsed)) }} as parsed
-        from ({{ csv_lines(landing, group.files) }})
+        from ({{ csv_lines(landing, group.files) }}) as lines
         {% if group.first_line is not none -%} where make_valid_utf8(value) <> {{ sql_text(group.first_line) }} {%- endif %}
-    )
+    ) as parsed_lines
         {%- endset -%}
         {%- do queries.append(query) -%}
     {%- endfor -%}

@@ -9,10 +9,10 @@
     -#}
     {%- set no_fault = 'cast(null as string) as fault, true as is_readable' -%}
     {%- if landing.format == 'table' -%}
-        {%- do return('select *, ' ~ no_fault ~ ' from (' ~ table_records(landing, files) ~ ')') -%}
+        {%- do return('select *, ' ~ no_fault ~ ' from (' ~ table_records(landing, files) ~ ') as rows_') -%}
     {%- elif not files or landing.format in ['kafka', 'parquet', 'avro'] -%}
         {%- set records = no_records() if not files else kafka_records(landing, files) if landing.format == 'kafka' else columnar_records(landing, files) -%}
-        {%- do return('select *, ' ~ no_fault ~ ' from (' ~ records ~ ')') -%}
+        {%- do return('select *, ' ~ no_fault ~ ' from (' ~ records ~ ') as rows_') -%}
     {%- endif -%}
     {%- set by_sql, by_python = files | selectattr('reader', 'eq', 'sql') | list, files | selectattr('reader', 'eq', 'python') | list -%}
     {%- set parts = [] -%}
@@ -21,7 +21,7 @@
     {%- elif by_sql -%}
         {#- In a dump of a topic, the line null is a tombstone. -#}
         {%- do parts.append(
-            'select file_path, place, value as raw_record, cast(null as string) as record_json, ' ~ no_fault ~ ' from (' ~ text_lines(landing, by_sql) ~ ')'
+            'select file_path, place, value as raw_record, cast(null as string) as record_json, ' ~ no_fault ~ ' from (' ~ text_lines(landing, by_sql) ~ ') as lines'
             ~ " where trim(both ' \t' from value) not in (''" ~ (", 'null'" if landing.format == 'json') ~ ')'
         ) -%}
     {%- endif -%}

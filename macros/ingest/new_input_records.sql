@@ -32,7 +32,7 @@
         records.file_path,
         records.raw_record,
         cast(null as bigint) as file_size,
-        {{ exact_row('case when records.is_readable then coalesce(records.record_json, records.raw_record) end', fields) }} as record,
+        {{ exact_row('if(records.is_readable, coalesce(records.record_json, records.raw_record), null)', fields) }} as record,
         cast(files.file_number as bigint) as file_number,
         if(records.raw_record = records.file_path, 'unreadable', '{{ source.kind }}') as kind
     from ({{ landing_records(source.input, source.files) }}) as records

@@ -15,8 +15,8 @@
             record_json,
             fault,
             is_readable
-        from (select *, raw_record as value from ({{ records }})) as whole
+        from (select *, raw_record as value from ({{ records }}) as records) as whole
         lateral view posexplode(coalesce(case when is_readable and length(value) > 0 then {{ found }} end, array(value))) pieces as ordinal, piece
-    )
+    ) as split
     where trim(both ' \t' from raw_record) <> ''
 {%- endmacro %}
