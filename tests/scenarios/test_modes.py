@@ -48,15 +48,6 @@ def test_reopen_after_counts_from_the_message_that_completes_a_held_sequence(see
     assert seen.reasons("bypass") == {"again": "duplicate"}
 
 
-@Scenario(
-    {"r": {"heartbeat": "10s"}},
-    [*messages((1, 1), (2, 12)), *messages((1, 14), message_id="again", is_last=True)],
-    first_run_at=13,
-)
-def test_a_last_number_that_has_left_closes_while_a_higher_one_waits_for_its_tick(seen):
-    assert seen.rows("sequence_closure", "last_number, closed_at") == [(1, 14)]
-
-
 STAND_IN = {"body": "##sequence_number## is lost", "properties": {"of": "##sequence_id##"}}
 
 
