@@ -27,7 +27,7 @@ models:
       - name: intake
         description: Ingest batch x 2^24 + number of the file in it.
       - name: kind
-        description: 'record, file, or unreadable: a record that could not be read, or a file that could not be read to its end. Of a table also missed: a row that turned up too late; rebuilt: behind it what was missed before is not any more.'
+        description: 'record, file, or unreadable: a record that could not be read, or a file that could not be read to its end. A table has two more kinds. missed is a row that turned up too late. rebuilt marks a full refresh, which has taken in the earlier missed rows.'
         data_tests:
           - not_null
           - accepted_values:
