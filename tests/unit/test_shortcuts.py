@@ -8,7 +8,7 @@ from typing import Any
 from unittest.mock import patch
 
 import pytest
-from dbt.clients.jinja import MacroStack, get_rendered
+from dbt.clients.jinja import MacroGenerator, MacroStack, get_rendered
 from dbt.context.macros import MacroNamespaceBuilder
 from dbt.contracts.graph.nodes import InjectedCTE
 
@@ -71,11 +71,16 @@ def test_a_model_calls_the_macros_that_dbt_gives_it(package: str) -> None:
     }
     stack = MacroStack()
 
-    def found(build: Callable[..., Any]) -> dict[str, Any]:
+    def found(build: Callable[..., Any]) -> list[Any]:
         builder = MacroNamespaceBuilder("root", package, stack, ["dbt_spark", "dbt"], "the model")
-        return plainly(build(builder, macros, {"this": 1}))
+        names = build(builder, macros, {"this": 1})
+        by_package = {owner: names.get_from_package(owner, "m15") for owner in (None, "installed", "dbt")}
+        return [called(names), called(by_package)]
 
-    def plainly(names: Mapping[str, Any]) -> dict[str, Any]:
-        return {name: plainly(one) if isinstance(one, dict) else vars(one) for name, one in names.items()}
+    def called(names: Mapping[str, Any]) -> dict[str, Any]:
+        return {
+            name: called(one) if isinstance(one, dict) else one(1, macro=2) for name, one in names.items()
+        }
 
-    assert found(compiling.build_namespace) == found(compiling.dbts_build_namespace)
+    with patch.object(MacroGenerator, "__call__", lambda self, *given, **named: (vars(self), given, named)):
+        assert found(compiling.build_namespace) == found(compiling.dbts_build_namespace)

@@ -8,11 +8,12 @@ import gc
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from functools import cached_property, lru_cache, reduce
+from functools import lru_cache, partial, reduce
 from importlib.metadata import version
+from itertools import repeat
 from operator import ior
 from pickle import UnpicklingError
-from types import CodeType
+from types import CodeType, MethodType
 from typing import Any
 from uuid import uuid4
 
@@ -20,6 +21,7 @@ import dbt.compilation
 from dbt.artifacts.resources import InjectedCTE
 from dbt.clients.jinja import MacroGenerator
 from dbt.context.macros import MacroNamespace, MacroNamespaceBuilder
+from dbt.contracts.graph.nodes import UnitTestNode
 from dbt_common.clients.jinja import MacroFuzzEnvironment, NativeSandboxEnvironment, get_environment
 from jinja2 import FileSystemBytecodeCache
 
@@ -62,41 +64,36 @@ def _with_place(head: str) -> str:
     return str(dbts_inject_ctes(head, [InjectedCTE(id="", sql=_PLACE)]))
 
 
-class _Macro(MacroGenerator):  # type: ignore[misc]
-    """A macro as one model calls it, made by one call instead of three: there are a thousand a model."""
-
-    def __init__(self, macro: Any, context: Any, node: Any, stack: Any) -> None:
-        self.macro, self.context, self.node, self.stack = macro, context, node, stack
+def _call_macro(context: Any, node: Any, stack: Any, macro: Any, /, *arguments: Any, **named: Any) -> Any:
+    return MacroGenerator(macro, context, node, stack)(*arguments, **named)
 
 
-class _Namespace(MacroNamespace):  # type: ignore[misc]
-    """dbt copies each name out of it into the context of a model, and would search five mappings for each."""
+class _Namespace(dict[str, Any]):
+    """dbt copies each name into a model's context. Its own class searches five mappings for each."""
 
-    @cached_property
-    def _by_name(self) -> dict[str, Any]:
-        return reduce(ior, reversed(list(self._search_order())), {})
+    get_from_package = MacroNamespace.get_from_package
 
-    def __getitem__(self, name: str) -> Any:
-        return self._by_name[name]
+    def __init__(self, namespace: Any) -> None:
+        super().__init__(reduce(ior, reversed(list(namespace._search_order())), {}))
+        vars(self).update(vars(namespace))
 
 
 def build_namespace(builder: Any, macros_by_package: Mapping[str, Mapping[str, Any]], context: Any) -> Any:
-    """The macros that a model can call, as dbt's builder finds them, but a package at a time."""
-    node, stack = builder.node, builder.thread_ctx
+    """The macros that a model can call. dbt's object for each is made only when it is called."""
+    # To override a macro, dbt needs its own object.
+    if isinstance(builder.node, UnitTestNode):
+        return dbts_build_namespace(builder, macros_by_package, context)
+    call = partial(_call_macro, context, builder.node, builder.thread_ctx)
     packages = {
-        package: {name: _Macro(macro, context, node, stack) for name, macro in macros.items()}
+        package: dict(zip(macros, map(MethodType, repeat(call), macros.values()), strict=True))
         for package, macros in macros_by_package.items()
         if macros
     }
     of_dbt: dict[str, Any] = {}
     for package in reversed(builder.internal_package_names_order):
         of_dbt |= packages.pop(package, {})
-    return _Namespace(
-        global_namespace=packages.get(builder.root_package, {}),
-        local_namespace=packages.get(builder.search_package, {}),
-        global_project_namespace=of_dbt,
-        packages=packages,
-    )
+    of_root, of_node = (packages.get(name, {}) for name in (builder.root_package, builder.search_package))
+    return _Namespace(MacroNamespace(of_root, of_node, of_dbt, packages))
 
 
 def _compile(self: MacroFuzzEnvironment, source: Any, *arguments: Any, **options: Any) -> Any:
