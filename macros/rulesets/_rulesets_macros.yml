@@ -236,11 +236,18 @@ macros:
         description: "A field of order_group_rows."
   - name: order_group_rows
     docs: {show: false}
-    description: "The order groups as a list of {field: SQL literal}."
+    description: "The order groups as a list of {field: value}."
     arguments:
       - name: rulesets
         type: optional[list[dict[string, any]]]
         description: "The rulesets, checked; none for those of settings()."
+  - name: order_group_types
+    docs: {show: false}
+    description: "The fields of order_group_rows with their SQL types."
+    arguments:
+      - name: groups
+        type: dict[string, any]
+        description: "The order groups, as order_groups returns them."
   - name: order_groups
     docs: {show: false}
     description: "The order groups by name, each as a mapping of what the ordering needs of its rulesets: the fields of _mode_setting, key_type, start, step and claims."

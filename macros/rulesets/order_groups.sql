@@ -4,6 +4,9 @@
         rulesets agree; those with an outlink order nothing. Fields as in `_mode_setting`; besides key_type, start,
         step, and claims: whether one of its rulesets claims.
     -#}
+    {#- A model asks dozens of times. -#}
+    {%- set known_as = none if rulesets else '_resequencer_groups ' ~ context.get('_resequencer_bake_times') -%}
+    {%- if known_as in context -%}{%- do return(context[known_as]) -%}{%- endif -%}
     {%- set groups = {} -%}
     {%- set rulesets = rulesets or settings().rulesets -%}
     {%- for ruleset in rulesets | selectattr('outlink', 'none') | list or rulesets -%}
@@ -18,5 +21,6 @@
             {%- do groups[ruleset.order_group].update({'claims': true, 'ttl_us': ruleset.claim.time_to_live_us}) -%}
         {%- endif -%}
     {%- endfor -%}
+    {%- if known_as -%}{%- do context.update({known_as: groups}) -%}{%- endif -%}
     {%- do return(groups) -%}
 {%- endmacro %}
