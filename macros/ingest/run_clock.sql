@@ -7,7 +7,8 @@
         {%- do return(newest_clock(previous or {})) -%}
     {%- endif -%}
     {%- set moment = 'current_timestamp()' if as_of == 'now' else as_utc_timestamp(sql_text(as_of)) -%}
-    {%- set clock = run_query('select cast(unix_micros(' ~ moment ~ ') as string)').rows[0][0] -%}
+    {%- set query = 'select cast(unix_micros(' ~ moment ~ ') as string)' -%}
+    {%- set clock = (run_query(query).rows if as_of == 'now' else rows_once(query))[0][0] -%}
     {%- if clock is none -%}
         {%- do setting_error('resequencer__as_of', 'is ' ~ as_of | tojson ~ ', which is no time', 'now, or a timestamp such as 2026-01-31T12:00:00Z') -%}
     {%- endif -%}
