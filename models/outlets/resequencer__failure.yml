@@ -57,7 +57,7 @@ models:
                 values: [undecodable, invalid_parts, missing_sequence_id, missing_key, invalid_key, no_arrival_time, last_conflict, expired, dropped]
       - name: detail
         data_type: string
-        description: What exactly is wrong.
+        description: What exactly is wrong. A fault of the record names its file.
       - name: raw_record
         data_type: string
         description: The record as it landed. Null of what had been held (expired, dropped), with which it is not kept.

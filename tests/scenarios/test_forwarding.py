@@ -122,7 +122,11 @@ def test_messages_of_two_entities_become_one_session(forwarded: Project) -> None
 
 def test_an_action_that_leaves_no_session_is_a_failure(forwarded: Project) -> None:
     failures = {
-        row["message_id"]: (row["reason"], row["detail"], row["raw_record"] is not None)
+        row["message_id"]: (
+            row["reason"],
+            row["detail"].partition(" (file ")[0],
+            row["raw_record"] is not None,
+        )
         for row in forwarded.query("select * from {s}.resequencer__failure")
     }
     no_instance = "forwarding rule sessions leaves no value in sys.SessionId; missing: InstanceId"

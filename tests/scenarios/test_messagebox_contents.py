@@ -92,7 +92,7 @@ def published(
 def failures(project: Project) -> dict[str, tuple[str, str]]:
     """Reason and detail of each message that is a failure."""
     rows = project.query("select * from {s}.resequencer__failure")
-    return {row["message_id"]: (row["reason"], row["detail"]) for row in rows}
+    return {row["message_id"]: (row["reason"], row["detail"].partition(" (file ")[0]) for row in rows}
 
 
 def parts_of(project: Project) -> dict[str, list[tuple[str | None, int, str | None]]]:
