@@ -196,6 +196,15 @@ class Project:
             stored = ["+resequencer__ledger"]
         return self.run("--select", *stored, *arguments, **variables)
 
+    def take_in(self, shown: str, **variables: Any) -> list[Row]:
+        """Reads and decodes what has landed. It orders nothing, which saves most of a run.
+
+        Returns columns of int_resequencer__routed, as the records landed. `reason` and `detail` say why one fails.
+        """
+        self.run("--select", "+int_resequencer__routed", **variables)
+        routed = "select *, rejection_reason as reason, rejection_detail as detail from {s}.int_resequencer__routed"
+        return self.query(f"select {shown} from ({routed}) order by intake, place")
+
     def test(self, *arguments: str, **variables: Any) -> None:
         """dbt's data tests must pass."""
         result = self.invoke("test", *arguments, "--exclude", "test_type:unit", **variables)

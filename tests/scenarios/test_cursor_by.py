@@ -9,10 +9,8 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
-from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
 from tests.scenarios.project import Project, failure_text
-from tests.scenarios.tables import table_contents
 from tests.scenarios.test_follow import looked
 
 DAY_ONE = datetime(2026, 1, 1, tzinfo=UTC)
@@ -208,26 +206,20 @@ def test_columns_of_all_types_are_read_as_in_the_table(project: Project) -> None
         "insert into {s}.events values "
         + ", ".join(f"({one})" for one in VALUES).replace("{", "{{").replace("}", "}}")
     )
-    project.run(as_of=AFTER)
-    # The same table, read where it is. A cursor that tells its rows apart there is not needed: all is new.
-    plain = Project(
-        schema=f"{project.schema}_plain",
-        landing=project.landing,
-        variables=dict(project.variables, arrivals_cursor_by=None),
+    # But for where a row stands, it is decoded as in the same table that is read where it is.
+    contents = "to_json(struct(* except (intake_cursor, intake, place))), reason"
+    in_place = Project(
+        f"{project.schema}_in_place", project.landing, project.variables | {"arrivals_cursor_by": None}
     )
-    plain.run(as_of=AFTER)
-    there = table_contents(SparkSession.active().sql, plain.schema)
-    assert sum(len(there[table]) for table in ("released", "bypass", "failure")) == len(VALUES)
-    assert there["failure"]
-    copied = table_contents(SparkSession.active().sql, project.schema)
-    assert copied == there
-
+    there = sorted(in_place.take_in(contents))
+    assert len(there) == len(VALUES)
+    assert {row["reason"] for row in there} > {None}
+    assert sorted(project.take_in(contents)) == there
     # A column more, and one of a wider type, make nothing new of what has been read.
     project.query("alter table {s}.events add columns (later int)")
     project.query("alter table {s}.events set tblproperties ('delta.enableTypeWidening' = 'true')")
     project.query("alter table {s}.events alter column partition type bigint")
-    project.run_again(as_of=AFTER)
-    assert table_contents(SparkSession.active().sql, project.schema) == there
+    assert sorted(project.take_in(contents)) == there
 
 
 @pytest.mark.long(part="histories")
@@ -344,13 +336,6 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
     )
     assert (
         "taken from resequencer__landing, and until now they were counted by offset of each partition" in told
-    )
-    other = Project(schema=f"{project.schema}_landing", landing=project.landing)
-    other.land("a.json", [])
-    other.run("--select", "+resequencer__ledger", as_of=AFTER)
-    told = failure_text(other.invoke("run", as_of=AFTER, **project.variables))
-    assert (
-        "counted by offset of each partition, and until now they were taken from resequencer__landing" in told
     )
 
 

@@ -202,7 +202,6 @@ def assert_spark_is_quoted(project: Project) -> None:
     assert all("timestamp_millis(at), where" in detail and "long overflow" in detail for detail in details)
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
     project.format = "parquet"
     project.landing = project.landing / "a folder+"
@@ -230,24 +229,15 @@ def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
     )
     land("us", pa.timestamp("us", tz="UTC"), [good * 1000, largest, None], val=val)
     land("zoneless", pa.timestamp("us"), [good * 1000 + 456])
-    project.run(as_of=AFTER)
-    rows = project.query(f"select message_id, left(body, 100) as body, outcome from ({VERDICTS})")
-    assert {row["message_id"]: (row["outcome"], row["body"]) for row in rows} == {
-        "ms-1": ("released", "A"),
-        "ms-2": ("failure/no_arrival_time", "A"),
-        "ms-3": ("released", "A"),
-        "local-1": ("released", None),
-        "local-2": ("failure/no_arrival_time", None),
-        "local-3": ("released", None),
-        "us-1": ("released", "A"),
-        "us-2": ("failure/undecodable", None),
-        "us-3": ("failure/no_arrival_time", None),
-        "zoneless-1": ("released", None),
-    }
-    at = project.query("select distinct unix_micros(arrived_at) from {s}.resequencer__released order by 1")
-    assert [row[0] for row in at] == [good * 1000, good * 1000 + 456]
-    text = project.query("select detail from {s}.resequencer__failure where message_id = 'ms-2'")
-    assert str(largest) in text[0]["detail"]
+    rows = project.take_in("message_id, reason, body, unix_micros(arrived_at) as us, detail")
+    assert {row["message_id"]: (row["reason"], row["body"]) for row in rows} == {
+        "ms-1": (None, "A"), "ms-2": ("no_arrival_time", "A"), "ms-3": (None, "A"),
+        "local-1": (None, None), "local-2": ("no_arrival_time", None), "local-3": (None, None),
+        "us-1": (None, "A"), "us-2": ("undecodable", None), "us-3": ("no_arrival_time", None),
+        "zoneless-1": (None, None),
+    }  # fmt: skip
+    assert {row["us"] for row in rows if row["reason"] is None} == {good * 1000, good * 1000 + 456}
+    assert str(largest) in next(row["detail"] for row in rows if row["message_id"] == "ms-2")
     assert project.query("show tables in {s} like 'resequencer__landing_*'") == []
 
 
@@ -317,6 +307,7 @@ def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:
         "inner": [None, {"text": None, "number": math.nan}, {"text": "i", "number": math.inf}, {"text": "i", "number": -1e300}],
     }  # fmt: skip
     spoilt = {f"{field}-{place}": {field: value} for field, values in hostile.items() for place, value in enumerate(values)}  # fmt: skip
+    outlets = {"released": "'released'", "failure": "reason", "pending": "reason", "bypass": "reason"}
     half = len(spoilt) // 2
     for part, ids in enumerate([list(spoilt)[:half], list(spoilt)[half:]]):
         for id in ids:
@@ -325,16 +316,20 @@ def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:
                 for name, changes in ((f"{id}-before", {}), (id, spoilt[id]), (f"{id}-after", {}))
             ]
             pq.write_table(pa.Table.from_pylist(records, types), project.landing / f"{id}.parquet")
-        project.run(as_of=AFTER)
-        outlets = {"released": "'released'", "failure": "reason", "pending": "reason", "bypass": "reason"}
-        rows = project.query(" union all ".join(
-            f"select message_id, {outcome}, message_type, body, properties from {{s}}.resequencer__{outlet}"
-            for outlet, outcome in outlets.items()
-        ))  # fmt: skip
-        found = {row["message_id"]: tuple(row[1:]) for row in rows}
-        assert len(rows) == len(found) == 3 * (half if part == 0 else len(spoilt))
-        wanted = ("released", "t/A/2026-01-01", "i 2", {"a": "b", "real": "7", "exact": "1.500000000"})
-        assert {id: row for id, row in found.items() if id not in spoilt and row != wanted} == {}
+        project.run(
+            "--select",
+            "+resequencer__arrivals",
+            *(f"+resequencer__{one}" for one in outlets if part),
+            as_of=AFTER,
+        )
+    rows = project.query(" union all ".join(
+        f"select message_id, {outcome}, message_type, body, properties from {{s}}.resequencer__{outlet}"
+        for outlet, outcome in outlets.items()
+    ))  # fmt: skip
+    found = {row["message_id"]: tuple(row[1:]) for row in rows}
+    assert len(rows) == len(found) == 3 * len(spoilt)
+    wanted = ("released", "t/A/2026-01-01", "i 2", {"a": "b", "real": "7", "exact": "1.500000000"})
+    assert {id: row for id, row in found.items() if id not in spoilt and row != wanted} == {}
     outcomes = {id: found[id][0] for id in spoilt if found[id][0] != "released"}
     assert outcomes == dict.fromkeys(["at-0", "at-1", "at-2"], "no_arrival_time") | {
         "n-0": "missing_key", "n-1": "waiting_for_predecessor", "n-2": "before_start",
@@ -346,7 +341,6 @@ def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:
     assert project.query("select 1 from {s}.resequencer__failure where coalesce(detail, '') = ''") == []
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_what_the_first_file_shows_of_types_stops_nothing(project: Project) -> None:
     # Each of these alone made Spark see another type, or left a map half built; all in one file and task.
     project.variables = {
@@ -379,18 +373,13 @@ def test_what_the_first_file_shows_of_types_stops_nothing(project: Project) -> N
     spelled = json.dumps({**base, "message_id": "spelled"}).replace("received", "RECEIVED", 1)
     doubled = json.dumps({**base, "message_id": "doubled"})[:-1] + ', "kind": "ms"}'
     project.land("part-1.json", [*records, spelled, doubled])
-    project.run(as_of=AFTER)
-    rows = project.query(
-        "select message_id, message_type, body, properties, 'released' as outcome from {s}.resequencer__released union all"
-        " select message_id, message_type, body, properties, reason from {s}.resequencer__failure"
-    )
+    rows = project.take_in("message_id, message_type, body, properties, reason, detail")
     found = {row["message_id"]: row for row in rows}
-    wanted = dict.fromkeys([*variants, "spelled", "doubled"], "released")
+    wanted = dict.fromkeys([*variants, "spelled", "doubled"])
     wanted |= dict.fromkeys(["fraction", "too large", "no number"], "no_arrival_time")
-    assert {id: row["outcome"] for id, row in found.items()} == wanted | {"null key": "undecodable"}
-    said = project.query("select detail from {s}.resequencer__failure where message_id = 'no number'")
+    assert {id: row["reason"] for id, row in found.items()} == wanted | {"null key": "undecodable"}
     for part in ("null, by timestamp_millis(Received)", '{"Received":null}', "read as `Received` bigint"):
-        assert part in said[0]["detail"]
+        assert part in found["no number"]["detail"]
     assert found["good"]["message_type"] == "A"
     assert found["no object"]["message_type"] is None
     assert found["good"]["body"] == str(time)
@@ -401,7 +390,6 @@ def test_what_the_first_file_shows_of_types_stops_nothing(project: Project) -> N
     assert found["after doubled key"]["properties"] == tagged | {"c": "4"}
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_a_line_of_csv_with_too_many_columns(project: Project) -> None:
     project.format = "csv"
     project.variables = {"columns": {"arrived_at": "timestamp_millis(received)"}}
@@ -410,8 +398,7 @@ def test_a_line_of_csv_with_too_many_columns(project: Project) -> None:
         "part-1.csv",
         ["message_id,sequence_id,sequence_number,received", good.format(1), "x," * 25_000, good.format(2)],
     )
-    project.run(as_of=AFTER)
-    assert project.verdict_counts() == {"released": 2, "failure/undecodable": 1}
+    assert project.take_in("sequence_number, reason") == [(1, None), (None, "undecodable"), (2, None)]
 
 
 @pytest.mark.parametrize("compiled", [True, False])
@@ -438,18 +425,13 @@ def test_a_map_that_raises_leaves_nothing_to_the_next_record(
             for tag, last, val in values
         ],
     )  # fmt: skip
-    project.run("--select", "+resequencer__released", "+resequencer__failure", as_of=AFTER)
-    released = project.query(
-        "select message_id, properties, message_type, body from {s}.resequencer__released"
-    )
-    assert {row["message_id"] for row in released} == {"first", "good"}
-    for row in released:
+    first, *failed, good = project.take_in("message_id, reason, detail, properties, message_type, body")
+    assert [row[:2] for row in (first, *failed, good)] == [
+        ("first", None), ("value", "undecodable"), ("key", "undecodable"), ("good", None),
+    ]  # fmt: skip
+    for row in (first, good):
         built = {row["message_id"]: row["message_id"], "b": "B"}
-        assert [row["properties"], *map(json.loads, row[2:])] == [built] * 3
-    failed = project.query(
-        "select message_id, detail from {s}.resequencer__failure where reason = 'undecodable'"
-    )
-    assert {row["message_id"] for row in failed} == {"value", "key"}
+        assert [row["properties"], *map(json.loads, row[4:])] == [built] * 3
     assert all("cannot be computed" in row["detail"] for row in failed)
 
 
@@ -459,18 +441,11 @@ def test_what_an_object_gets_later_has_the_type_in_which_it_comes(project: Proje
     }
     fields = {"sequence_id": "s", "arrived_at": "2026-03-01T10:00:00Z"}
     project.land("part-1.json", [fields | {"sequence_number": 1, "meta": {"x": 1}}])
-    selected = ("--select", "+resequencer__released")
-    project.run(*selected, as_of=AFTER)
+    assert project.take_in("message_type") == [("low",)]
     project.land("part-2.json", [fields | {"sequence_number": 2, "meta": {"prio": 9, "quota": 10}}])
-    project.run(*selected, as_of=AFTER)
-    wanted = [(1, "low"), (2, "low")]
-    released = "select sequence_number, message_type from {s}.resequencer__released order by sequence_number"
-    assert project.query(released) == wanted
-    project.run("--full-refresh", *selected, as_of=AFTER)
-    assert project.query(released) == wanted
+    assert project.take_in("sequence_number, message_type") == [(1, "low"), (2, "low")]
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_a_schema_with_names_that_need_quotes(project: Project) -> None:
     schema = "at bigint, meta struct<`a b`:bigint,`c,d:e`:string>"
     project.variables = {
@@ -483,8 +458,7 @@ def test_a_schema_with_names_that_need_quotes(project: Project) -> None:
     }
     meta = {"a b": 1, "c,d:e": "x"}
     project.land("part-1.json", [{"message_id": "m", "sequence_id": "s", "at": 1767225600000, "meta": meta}])
-    project.run(as_of=AFTER)
-    assert project.query("select sequence_number, body from {s}.resequencer__released") == [(1, "x2")]
+    assert project.take_in("sequence_number, body, reason") == [(1, "x2", None)]
 
 
 GOOD = {

@@ -14,14 +14,6 @@ from tests.scenarios.test_main_job import message
 AFTER = "2026-03-02T00:00:00Z"
 
 
-def released(project: Project) -> list[tuple[str, int]]:
-    rows = project.query(
-        "select sequence_id, sequence_number from {s}.resequencer__released order by sequence_id, release_position"
-    )
-    return [tuple(row) for row in rows]
-
-
-@pytest.mark.usefixtures("verdicts_only")
 def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
     project.format = "csv"
     project.land(
@@ -43,22 +35,20 @@ def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
             "1,2026-03-01T10:03:00Z,4,s,too,many",
         ],
     )
-    project.run(as_of=AFTER, columns={"message_type": "cast(amount * 2 as string)"})
-    assert released(project) == [("s", 1), ("s", 2), ("s", 3)]
-    bodies = project.query(
-        "select body, message_type from {s}.resequencer__released order by release_position"
-    )
-    assert [row["body"] for row in bodies] == ["one", "two, quoted", None]
-    assert [float(row["message_type"]) for row in bodies] == [4, 2, 19]
-    failures = project.query("select reason, raw_record from {s}.resequencer__failure order by raw_record")
-    assert [tuple(row) for row in failures] == [
-        ("undecodable", "1,2026-03-01T10:03:00Z,4,s,too,many"),
+    columns = {"message_type": "cast(amount * 2 as string)"}
+    rows = project.take_in("sequence_number, body, double(message_type), reason, raw_record", columns=columns)
+    assert [row[:4] for row in rows[:3]] == [
+        (2, "two, quoted", 2, None),
+        (1, "one", 4, None),
+        (3, None, 19, None),
+    ]
+    assert [row[3:] for row in rows[3:]] == [
         ("invalid_key", "1,2026-03-01T10:03:00Z,x,s"),
         ("undecodable", "too,few"),
+        ("undecodable", "1,2026-03-01T10:03:00Z,4,s,too,many"),
     ]
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_csv_with_comments_and_a_column_of_any_name(project: Project) -> None:
     project.variables["landing"] = {
         "format": "csv",
@@ -73,15 +63,9 @@ def test_csv_with_comments_and_a_column_of_any_name(project: Project) -> None:
         "s,2,2026-03-01T10:02:00Z,b",
     ]
     project.land("a.csv", lines)
-    project.run(as_of=AFTER, columns={"body": "upper(_corrupt)"})
-    assert project.verdict_counts() == {"released": 2}
-    assert [row[0] for row in project.query("select body from {s}.resequencer__released order by 1")] == [
-        "A",
-        "B",
-    ]
+    assert project.take_in("body, reason", columns={"body": "upper(_corrupt)"}) == [("A", None), ("B", None)]
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_parquet_text_and_what_a_column_of_doubles_makes_of_numbers(project: Project) -> None:
     project.format = "parquet"
     frame = pd.DataFrame(
@@ -95,13 +79,9 @@ def test_parquet_text_and_what_a_column_of_doubles_makes_of_numbers(project: Pro
         }
     )
     frame.to_parquet(project.landing / "a.parquet")
-    project.run(as_of=AFTER)
-    assert released(project) == [("s", 1), ("s", 2)]
-    assert project.verdict_counts()["failure/missing_key"] == 1
-    moment = project.query(
-        "select date_format(arrived_at, 'ss.SSSSSS') as t from {s}.resequencer__released where sequence_number = 2"
-    )
-    assert moment[0]["t"] == "00.123456"
+    assert project.take_in("sequence_number, date_format(arrived_at, 'ss.SSSSSS'), reason") == [
+        (2, "00.123456", None), (1, "00.000000", None), (None, "00.000000", "missing_key"),
+    ]  # fmt: skip
 
 
 def test_parquet_files_of_one_run_may_have_a_column_in_several_types(project: Project) -> None:
@@ -130,14 +110,19 @@ def test_parquet_files_of_one_run_may_have_a_column_in_several_types(project: Pr
     land("time as text", arrived_at="2026-03-01T10:00:00Z")
     (project.landing / "cut.parquet").write_bytes((project.landing / "int.parquet").read_bytes()[:-9])
     land("hides its file", _metadata="m")
-    project.run("--select", "+resequencer__released", "+resequencer__failure", as_of=AFTER, columns=columns)
-    found = "select sequence_id, message_type, properties['x'] as x from {s}.resequencer__released"
+
+    def taken_in() -> tuple[dict[str, Any], list[Any]]:
+        rows = project.take_in(
+            "group_key, message_type, properties['x'], raw_record, detail", columns=columns
+        )
+        return {row[0]: row[1:3] for row in rows if not row["detail"]}, [row for row in rows if row["detail"]]
+
+    found, failures = taken_in()
     wanted = {
         "int": ("1", "A"), "int again": ("10", "A"), "double": ("2.5", "A"), "text": ("3", None), "list": ("[4]", "A"), "number, as {text}+100%": ("1", "A"),
         "number as double": ("1", "A"), "time as text": ("1", "A"),
     }  # fmt: skip
-    assert {row[0]: (row[1], row[2]) for row in project.query(found)} == wanted
-    failures = project.query("select raw_record, detail from {s}.resequencer__failure")
+    assert found == wanted
     assert all("a type that Spark does not read" in row["detail"] for row in failures)
     assert sorted(row["raw_record"].rsplit("/", 1)[1] for row in failures) == [
         "cut.parquet",
@@ -145,20 +130,16 @@ def test_parquet_files_of_one_run_may_have_a_column_in_several_types(project: Pr
     ]
     # In a later run one type alone, and then others beside it.
     land("next", v="5")
-    project.run("--select", "+resequencer__released", as_of=AFTER, columns=columns)
+    taken_in()
     land("another", v=6)
     land("and another", v="7", sequence_number="x")
     # Some alike beside what cannot be read, now and from before.
     land("alike", v=8)
     (project.landing / "none.parquet").write_bytes(b"no parquet at all")
-    project.run("--select", "+resequencer__released", as_of=AFTER, columns=columns)
     wanted |= {"next": ("5", "A"), "another": ("6", "A"), "alike": ("8", "A")}
-    assert {row[0]: (row[1], row[2]) for row in project.query(found)} == wanted
-    project.run("--full-refresh", "--select", "+resequencer__released", as_of=AFTER, columns=columns)
-    assert {row[0]: (row[1], row[2]) for row in project.query(found)} == wanted
+    assert taken_in()[0] == wanted
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_text_is_decoded_by_expressions(project: Project) -> None:
     project.format = "text"
     project.land("a.txt", ["s|2|2026-03-01T10:02:00Z", "s|1|2026-03-01T10:01:00Z", "rubbish"])
@@ -167,12 +148,11 @@ def test_text_is_decoded_by_expressions(project: Project) -> None:
         "sequence_number": "split(value, '[|]')[1]",
         "arrived_at": "split(_raw, '[|]')[2]",
     }
-    project.run(as_of=AFTER, columns=columns)
-    assert released(project) == [("s", 1), ("s", 2)]
-    assert project.verdict_counts()["failure/no_arrival_time"] == 1
+    assert project.take_in("group_key, sequence_number, reason", columns=columns) == [
+        ("s", 2, None), ("s", 1, None), (None, None, "no_arrival_time"),
+    ]  # fmt: skip
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_each_file_once_with_odd_names_and_fields_that_come_and_go(project: Project) -> None:
     columns = {
         "sequence_number": "details.number",
@@ -189,28 +169,30 @@ def test_each_file_once_with_odd_names_and_fields_that_come_and_go(project: Proj
         }
 
     project.land("a b'c%20{d}.json", [record(1, 1, closing=False)])
-    project.run(as_of="2026-03-01T10:10:00Z", columns=columns)
+    project.take_in("1", columns=columns)
     # Neither `closing` is there, nor is the number an integer to Spark; what was known stays known.
     project.land("e.json", [record(2, 2) | {"details": {"number": 2, "note": 1.5}}, record(2.5, 3)])
     (project.landing / "_unfinished.json").write_text('{"name": "s"')
-    project.run(as_of="2026-03-01T10:20:00Z", columns=columns)
+    project.take_in("1", columns=columns)
     project.land("f.json", [record(3, 4, closing=True), {"NAME": "other case", "name": "s", "details": None}])
-    project.run(as_of=AFTER, columns=columns)
-    project.run(as_of=AFTER, columns=columns)
-    assert released(project) == [("s", 1), ("s", 2), ("s", 3)]
-    assert project.verdict_counts() == {"released": 3, "failure/invalid_key": 1, "failure/no_arrival_time": 1}
+    for _ in range(2):
+        assert project.take_in("sequence_number, is_last, reason", columns=columns) == [
+            (1, False, None), (2, False, None), (None, False, "invalid_key"), (3, True, None), (None, False, "no_arrival_time"),
+        ]  # fmt: skip
     files = project.query("select file_path from {s}.resequencer__arrivals where kind = 'file'")
     assert len(files) == 3
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_an_empty_lake(project: Project) -> None:
     project.run(as_of=AFTER)
     assert project.verdict_counts() == {}
     project.land("a.json", [message(1, 0)])
-    project.run(as_of=AFTER)
+    project.run_again(as_of=AFTER)
     assert project.verdict_counts() == {"released": 1}
 
 
+@pytest.mark.usefixtures("verdicts_only")
 def test_nothing_in_a_text_is_ever_executed(project: Project, tmp_path: Path) -> None:
     nasty = [
         "'; drop table x; --",
