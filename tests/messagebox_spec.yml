@@ -2,8 +2,8 @@
 # A row without a column is about a model. tests/structure/test_messagebox_spec.py reads this. Under a name, since dbt refuses a list.
 rows:
   - {row: 1, model: resequencer__spool, column: publisher, test: test_messagebox_tables.py::test_contents}
-  - {row: 2, model: resequencer__messagebox, test: test_messagebox.py::test_worked_examples}
-  - {row: 3, model: resequencer__messagebox, test: test_messagebox.py::test_worked_examples}
+  - {row: 2, model: resequencer__messagebox, test: test_messagebox_random.py::test_worked_examples}
+  - {row: 3, model: resequencer__messagebox, test: test_messagebox_random.py::test_worked_examples}
   - {row: 4, model: resequencer__spool, column: promoted, test: test_messagebox_tables.py::test_contents}
   - {row: 5, model: resequencer__spool, column: promoted, test: test_messagebox_tables.py::test_contents}
   - {row: 6, model: resequencer__message_props, column: source, test: test_messagebox_tables.py::check_props}
@@ -116,7 +116,7 @@ rows:
   - {row: 64, model: resequencer__spool, column: message_uid, test: test_messagebox_tables.py::test_contents}
   - {row: 65, model: resequencer__message_props, column: message_uid, test: test_messagebox_tables.py::check_props}
   - {row: 66, model: resequencer__message_parts, column: ordinal, test: test_messagebox_tables.py::test_contents}
-  - {row: 67, model: resequencer__messagebox, test: test_messagebox.py::test_worked_examples}
+  - {row: 67, model: resequencer__messagebox, test: test_messagebox_random.py::test_worked_examples}
   - {row: 68, model: resequencer__host_queue, column: message_uid, test: test_messagebox_tables.py::check_queue}
   - {row: 68, model: resequencer__host_queue, column: instance_uid, test: test_messagebox_tables.py::check_queue}
   - {row: 69, model: resequencer__instances, column: service_uid, test: test_messagebox_tables.py::check_instances}

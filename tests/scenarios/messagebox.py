@@ -88,9 +88,11 @@ def written(group: Iterable[Predicate]) -> dict[str, Any]:
     return match
 
 
-def united(cases: Sequence[Sequence[Run]], common: Collection[str] = ()) -> tuple[Run, ...]:
+def united(cases: Sequence[Sequence[Run]], common: Collection[str] = (), first: int = 0) -> tuple[Run, ...]:
     """Cases with the same clocks side by side, told apart by a property `case` or its number; `common` names are the same in all."""
-    return together(*([within(number, run, common) for run in runs] for number, runs in enumerate(cases)))
+    return together(
+        *([within(number, run, common) for run in runs] for number, runs in enumerate(cases, first))
+    )
 
 
 def crowd(seed: int, count: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
-from unittest.mock import patch
 
 import pytest
 from tests.oracle.messagebox import Report, Run, rebuilt, run_by_run
@@ -21,103 +19,23 @@ from tests.scenarios.messagebox import (
     minutes,
     moment,
     uid,
-    united,
 )
-from tests.scenarios.project import Project, failure_text
-
-
-def in_two_runs(runs: tuple[Run, ...]) -> tuple[Run, ...]:
-    """Examples of one run as two: what is given lands in the first."""
-    return runs if len(runs) == 2 else (runs[0], replace(runs[0], clock=31, messages=(), reports=()))
-
-
-# Minutes that the clocks of all examples divide, so that times stay whole.
-FIRST, SECOND = 120, 120 + 1100
-
-
-def at_common_clocks(runs: tuple[Run, ...]) -> tuple[Run, ...]:
-    """The same events in the same order, with the clocks that all examples have in common."""
-    first, second = (run.clock for run in runs)
-
-    def moved(at: float) -> float:
-        return (
-            at * FIRST / first if at <= first else FIRST + (at - first) * (SECOND - FIRST) / (second - first)
-        )
-
-    def reported(report: Report) -> Report:
-        from_at = None if report.from_at is None else moved(report.from_at)
-        to_at = None if report.to_at is None else moved(report.to_at)
-        return replace(report, at=moved(report.at), from_at=from_at, to_at=to_at)
-
-    return tuple(
-        replace(
-            run,
-            clock=clock,
-            messages=tuple(replace(one, at=moved(one.at)) for one in run.messages),
-            reports=tuple(reported(one) for one in run.reports),
-        )
-        for run, clock in zip(runs, (FIRST, SECOND), strict=True)
-    )
-
-
-# Messages look up their candidates by 32 kinds of equalities. The other kinds are tried.
-NAMES = [f"p{number}" for number in range(35)]
-MANY_KINDS = Run(
-    30, tuple(sub(name, {name: "1"}) for name in NAMES), tuple(m(name, 1, **{name: "1"}) for name in NAMES)
-)
-# An outcome that lands again in a later run counts once.
-FAILED = Report(4, outcome="failed", message_id="m", subscription="a")
-TOLD_TWICE = (
-    Run(
-        10, (sub("a", {}),), (m("m", 1),), (FAILED, Report(6, action="resume", action_id="r", instance="m/a"))
-    ),
-    Run(15, (sub("a", {}),), (), (FAILED,)),
-)
-
-
-def test_worked_examples(new_project: Callable[[], Project]) -> None:
-    """All of them, side by side in one lake."""
-    runs = united(
-        [
-            at_common_clocks(in_two_runs(runs))
-            for runs in (*(one.runs for one in EXAMPLES), (MANY_KINDS,), TOLD_TWICE)
-        ]
-    )
-    box = Box(new_project())
-    box.check_runs(runs)
-    # Every change says by what, that of a routing failure's report, too.
-    rerouted = next(place for place, one in enumerate(EXAMPLES) if one.number == "27")
-    (action,) = (
-        one.action_id
-        for run in runs
-        for one in run.reports
-        if one.action == "reroute" and (one.action_id or "").startswith(f"c{rerouted}.")
-    )
-    report = instance_uid(f"c{rerouted}.m/routing-failure")
-    history = box.project.query("select * from {s}.resequencer__instance_history")
-    assert {row["changed_by"] for row in history if row["instance_uid"] == report} == {"routing", action}
-    assert None not in {row["changed_by"] for row in history}
-    # What is rejected is told in words.
-    wrong = box.project.query(
-        "select input.instance_uid, reason, detail from {s}.resequencer__messagebox where disposition = 'rejected'"
-    )
-    assert all(row["detail"] not in (None, row["reason"]) for row in wrong)
-    zombie = f"c{next(place for place, one in enumerate(EXAMPLES) if one.number == '16')}.x1"
-    assert [row["detail"] for row in wrong if row["instance_uid"] == zombie] == [
-        f"{zombie} is not suspended, or not resumable"
-    ]
+from tests.scenarios.project import Project
 
 
 def test_reports_that_name_less_or_more(project: Project) -> None:
-    """Outcomes by a message_id alone, an unsubscribe by values alone, a reroute that names a subscription."""
+    """Outcomes by a message_id alone, an unsubscribe by values alone, a reroute that names a subscription.
+
+    Examples 12 and 28 are here, too: they need all subscriptions of a lake, and a whole queue.
+    """
     subscriptions = (
-        sub("a", {"t": "x"}, {"t": "both"}), sub("b", {"t": "both"}), sub("convoy", {"t": "x"}, correlate=("o",)),
+        sub("a", {"t": "x"}, {"t": "both"}), sub("b", {"t": "both"}, priority=1), sub("convoy", {"t": "x"}, correlate=("o",)),
         sub("answers", {"t": "answer"}, kind="instance", correlate=("o",)), replace(sub("rest", {}), groups=None, status="unenlisted"),
     )  # fmt: skip
     messages = (
         m("nobody's", 1), m("one", 3, t="x"), m("two", 3, t="both"), m("left", 3),
         m("A", 6, t="answer", o="A"), m("B", 6, t="answer", o="B"), m("B again", 6, t="answer", o="B"),
-        m("A open", 6, t="answer", o="A"), m("B open", 6, t="answer", o="B"),
+        m("A open", 6, t="answer", o="A"), m("B open", 6, t="answer", o="B"), m("last", 10),
     )  # fmt: skip
     reports = (
         act("start", 2, subscription="rest"),
@@ -129,17 +47,29 @@ def test_reports_that_name_less_or_more(project: Project) -> None:
         # An instance has got the one, and what takes the unrouted the other.
         *(Report(7, "delivered", message_id=name) for name in ("A", "B")),
         Report(9, "delivered", message_id="B again"),
+        *(act("unenlist", 9.5, subscription=one.name) for one in subscriptions),
     )
     box, run = Box(project), Run(10, subscriptions, messages, reports)
     with project.heard() as lines:
         box.run(run)
-    said = "10 routed to subscriptions, 1 to nobody; 5 actions applied, 1 outcomes or actions rejected"
+    said = "10 routed to subscriptions, 2 to nobody; 10 actions applied, 1 outcomes or actions rejected"
     assert any(said in line for line in lines)
     seen = box.seen()
     assert not differences(seen, expected(rebuilt([run])))
     assert [one[:2] for one in seen["queue"]] == [
         ("A open", "rest"), ("B open", "answers"), ("nobody's", "rest"), ("two", "a"), ("two", "b"),
     ]  # fmt: skip
+    assert ("last", "no_subscription", "open", 1, None) in seen["failures"]
+    # By priority, then as they came. queue_id sorts so, too.
+    queue = project.query("select * from {s}.resequencer__host_queue order by queue_position")
+    assert queue == sorted(queue, key=lambda row: row["queue_id"])
+    assert [(row["priority"], minutes(row["enqueued_at"])) for row in queue] == [
+        (1, 3),
+        (5, 3),
+        (5, 6),
+        (5, 6),
+        (5, 8),
+    ]
 
 
 @pytest.mark.long(part="messagebox")
@@ -155,32 +85,6 @@ def test_a_long_convoy(project: Project) -> None:
     )
     instances = project.query("select instance_uid, reference_count from {s}.resequencer__instances")
     assert instances == [(instance_uid("m0/c"), count)]
-
-
-def test_a_run_that_would_route_too_much_writes_nothing(new_project: Callable[[], Project]) -> None:
-    """resequencer__max_references; once its messages go to subscriptions, a lake does not let rulesets have them."""
-    box = Box(new_project())
-    run = Run(10, (sub("a", {}), sub("b", {})), (m("m", 1), m("n", 2)))
-    box.land(run)
-    settings: dict[str, Any] = {
-        "subscriptions": [definition(one) for one in run.subscriptions],
-        "as_of": moment(10),
-    }
-    routed = ("run", "--select", "+resequencer__messagebox")
-    failed = box.project.invoke(*routed, **settings, max_references=3)
-    assert "resequencer__max_references is 3, and this batch would route 4 messages" in failure_text(failed)
-    done = box.project.invoke(*routed, "+resequencer__ledger", **settings, max_references=4)
-    assert done.success, failure_text(done)
-    written = box.project.query(
-        "select disposition, count(*) as rows, min(batch_id) as batch from {s}.resequencer__messagebox"
-        " where disposition in ('reference', 'failure') group by disposition"
-    )
-    assert [tuple(row) for row in written] == [("reference", 4, 1)]
-    failed = box.project.invoke("run", "--select", "+resequencer__ledger", as_of=moment(11))
-    assert (
-        "resequencer__subscriptions is not set, and until now the messages of this lake went to"
-        in failure_text(failed)
-    )
 
 
 @pytest.mark.long(part="messagebox")
@@ -263,26 +167,6 @@ def test_settings_of_a_run_that_died_and_are_taken_back(new_project: Callable[[]
     box.run(Run(30, (kept,), (m("n", 21, t="x"),)))
     assert [one[:2] for one in box.seen()["queue"]] == [("m", "a"), ("n", "a")]
     assert len(box.project.query("select * from {s}.resequencer__subscription_versions")) == 1
-
-
-def test_queues_by_priority(new_project: Callable[[], Project]) -> None:
-    """28: by priority, then as they came; queue_id sorts so, too. An id that several messages have is told, where it is what they are known by."""
-    box = Box(new_project())
-    first, second = sub("p", {}, priority=1), sub("q", {"t": "x"}, priority=5)
-    with patch("dbt.context.exceptions_jinja.warn_or_error") as warned:
-        box.run(Run(10, (first, second), (m("m", 1, t="x"), m("n", 2), m("n", 3))))
-    (told,) = (call.args[0].msg for call in warned.call_args_list)
-    assert "resequencer__message_identity: several messages have one message_id: n." in told
-    by_position, by_id = (
-        [(row["subscription"], minutes(row["enqueued_at"])) for row in box.project.query(
-            f"select * from {{s}}.resequencer__host_queue where host = 'h' order by {column}"
-        )]
-        for column in ("queue_position", "queue_id")
-    )  # fmt: skip
-    assert by_position == by_id == [("p", 1), ("p", 2), ("p", 3), ("q", 1)]
-    # 12, which side by side with others cannot be: nothing is enlisted.
-    box.run(Run(20, (), (m("o", 9),)))
-    assert box.seen()["failures"] == [("o", "no_subscription", "open", 1, None)]
 
 
 @pytest.mark.long(part="messagebox")

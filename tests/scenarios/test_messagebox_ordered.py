@@ -53,33 +53,20 @@ def again(box: Box, what: Run, *arguments: str) -> None:
     box.project.run(*selected, *arguments, as_of=moment(what.clock))
 
 
-def test_worked_examples(new_project: Callable[[], Project]) -> None:
-    """25 and 26: the ordered subscription gets 1 and 2 when both are there, the other what comes as it comes."""
-    box = Box(new_project())
-    subscriptions = (O, replace(O, name="stopped", status="stopped"), U)
-    run(box, Run(5, subscriptions, MESSAGES))
-    at_once = [("o", "m1", 2), ("o", "m2", 2)]
-    as_they_came = [("u", uid("message", "m2"), 1), ("u", uid("message", "m1"), 2)]
-    assert released(box.project) == at_once
-    assert queued(box.project) == as_they_came
-    suspended = box.project.query("select subscription, reason from {s}.resequencer__host_queue_suspended")
-    assert suspended == [("stopped", "subscription_stopped")] * 2
-
-    last = Run(15, subscriptions, (), (Report(10, action="start", action_id="s", subscription="stopped"),))
-    box.land(last)
-    for arguments in ((), ("--full-refresh",)):
-        again(box, last, "--select", *STORED, "resequencer__ledger", *arguments)
-        assert released(box.project) == [*at_once, ("stopped", "m1", 10), ("stopped", "m2", 10)]
-        assert queued(box.project) == as_they_came
-
-
 @pytest.mark.parametrize("table", [False, pytest.param(True, marks=pytest.mark.long(part="messagebox"))])
 def test_contents_are_in_arrivals_only(project: Project, table: bool) -> None:
-    """M3: the ledger tells repeats apart by a hash, and the outlets look contents up; from run to run, and in a rebuild."""
-    ordered = {"group_by": "", "key": "##n##"}
+    """M3: the ledger tells repeats apart by a hash, and the outlets look contents up; from run to run, and in a rebuild.
+
+    The lake also has the worked examples 25 and 26, an id of two messages, and a limit on the references of a batch.
+    """
+    box = Box(project)
+    ordered, example = {"group_by": "", "key": "##n##"}, {"message_id": ["m1", "m2"]}
     project.variables["subscriptions"] = [
-        {"name": "o", "match": {"n": {"exists": True}}, "ordered": ordered},
-        {"name": "again", "match": {"n": {"ge": 2}}, "ordered": {**ordered, "format": [{"field": "body", "template": "<##body##>"}]}},
+        {"name": "started", "match": example, "ordered": ordered},
+        {"name": "stopped", "match": example, "ordered": ordered, "status": "stopped"},
+        {"name": "unordered", "match": example},
+        {"name": "o", "match": {"message_id": {"not_in": ["m1", "m2"]}}, "ordered": ordered},
+        {"name": "again", "match": {"n": {"ge": 2}, "message_id": {"ne": "m2"}}, "ordered": {**ordered, "format": [{"field": "body", "template": "<##body##>"}]}},
     ]  # fmt: skip
     if table:
         project.query("create database if not exists {s}")
@@ -104,25 +91,62 @@ def test_contents_are_in_arrivals_only(project: Project, table: bool) -> None:
             )
 
     outlets = ("released", "bypass", "failure", "pending")
-    selected = ("--select", *(f"+resequencer__{outlet}" for outlet in outlets))
+    selected = ("--select", *SEEN, *(f"+resequencer__{outlet}" for outlet in outlets))
 
     def found() -> set[tuple[Any, ...]]:
         of_outlets = [
             f"select ruleset, message_id, '{outlet}', {reason}, properties['n'], body from {{s}}.resequencer__{outlet}"
             for outlet, reason in zip(outlets, ("null", "reason", "reason", "reason"), strict=True)
         ]
-        return set(map(tuple, project.query(" union all ".join(of_outlets))))
+        return {
+            tuple(row) for row in project.query(" union all ".join(of_outlets)) if row[0] in ("o", "again")
+        }
 
-    land(1, ("one", 1, "1", "first"), ("three", 2, "3", "third"), ("none", 3, "x", "wrong"))
-    project.run(*selected, as_of=moment(5))
+    def check_examples(*more: tuple[str, str, int]) -> None:
+        """The ordered subscription gets 1 and 2 when both are there. The other gets each as it comes."""
+        left = [row for row in released(project) if row[1] in ("m1", "m2")]
+        assert left == [("started", "m1", 2), ("started", "m2", 2), *more]
+        as_they_came = [("unordered", uid("message", "m2"), 1), ("unordered", uid("message", "m1"), 2)]
+        assert [row for row in queued(project) if row[0] not in ("o", "again")] == as_they_came
+
+    land(
+        1,
+        ("one", 1, "1", "first"),
+        ("three", 2, "3", "third"),
+        ("none", 3, "x", "wrong"),
+        ("m2", 1, "2", ""),
+        ("m1", 2, "1", ""),
+    )
+    refused = project.refusal("--select", "+resequencer__messagebox", as_of=moment(5), max_references=9)
+    assert "resequencer__max_references is 9, and this batch would route 10 messages" in refused
+    project.run(*selected, as_of=moment(5), max_references=10)
+    batches = "select batch_id from {s}.resequencer__messagebox where disposition = 'reference'"
+    assert project.query(batches) == [(1,)] * 10
+    check_examples()
+    suspended = project.query("select subscription, reason from {s}.resequencer__host_queue_suspended")
+    assert suspended == [("stopped", "subscription_stopped")] * 2
     blocked = "waiting_for_predecessor"
     assert found() == {
         ("o", "one", "released", None, "1", "first"), ("o", "three", "pending", blocked, "3", "third"),
         ("again", "three", "pending", blocked, "3", "third"), ("o", "none", "failure", "invalid_key", "x", "wrong"),
     }  # fmt: skip
-    land(2, ("same", 6, "3", "third"), ("other", 7, "3", "another"), ("two", 8, "2", "second"))
+    land(
+        2,
+        ("same", 6, "3", "third"),
+        ("other", 7, "3", "another"),
+        ("two", 8, "2", "second"),
+        ("same", 9, "3", "third"),
+    )
+    box.report(
+        "actions",
+        "2.json",
+        {"action_id": "s", "action": "start", "subscription": "stopped", "at": moment(10)},
+    )
     for arguments in ((), ("--full-refresh",)):
-        project.run(*selected, *arguments, as_of=moment(15))
+        with project.heard() as said:
+            project.run(*selected, *arguments, as_of=moment(15))
+        assert any("several messages have one message_id: same." in line for line in said)
+        check_examples(("stopped", "m1", 10), ("stopped", "m2", 10))
         assert found() == {
             ("o", "one", "released", None, "1", "first"), ("o", "two", "released", None, "2", "second"),
             ("o", "three", "released", None, "3", "third"), ("o", "same", "bypass", "duplicate", "3", "third"),
@@ -140,6 +164,9 @@ def test_contents_are_in_arrivals_only(project: Project, table: bool) -> None:
         "select count(distinct body_hash) as n from {s}.resequencer__ledger where message_id in ('three', 'same', 'other')"
     )
     assert hashes["n"] == 2
+    # Once its messages go to subscriptions, a lake does not let rulesets have them.
+    refused = project.refusal("--select", "+resequencer__ledger", as_of=moment(16), subscriptions=None)
+    assert "resequencer__subscriptions is not set, and until now the messages of this lake went to" in refused
 
 
 @pytest.mark.long(part="messagebox")

@@ -1,4 +1,4 @@
-"""Random cases: the MessageBox's tables against its simulator. Under kills: test_messagebox_crash.py."""
+"""Worked examples and random cases: the MessageBox's tables against its simulator. Under kills: test_messagebox_crash.py."""
 
 from __future__ import annotations
 
@@ -6,14 +6,18 @@ from dataclasses import replace
 
 import pytest
 from tests.oracle.examples import TIMES
+from tests.oracle.messagebox import Report, Run
 from tests.oracle.messagebox_cases import CLOCKS, in_common, one_of_many, random_case, together, too_rare
-from tests.scenarios.messagebox import Box, crowd, united
+from tests.oracle.messagebox_examples import EXAMPLES, m, sub
+from tests.scenarios.messagebox import Box, crowd, instance_uid, united
 from tests.scenarios.project import Project
 
 TWO_RUNS = (20.0, 40.0)
+# The random cases of CI have the numbers below this one.
+EXAMPLES_FROM = 200
 # The first seed, how many cases, and the clocks of their runs. The simulator takes four times as long for twice as many.
 CROWDS = [
-    (0, 200, TWO_RUNS),
+    (0, EXAMPLES_FROM, TWO_RUNS),
     *(
         pytest.param(1000 * turn, 500, CLOCKS, marks=pytest.mark.long(part="routing"))
         for turn in range(1, TIMES + 1)
@@ -21,7 +25,86 @@ CROWDS = [
 ]
 
 
-@pytest.mark.parametrize(("seed", "count", "clocks"), CROWDS)
+def in_two_runs(runs: tuple[Run, ...]) -> tuple[Run, ...]:
+    """Examples of one run as two: what is given lands in the first."""
+    return runs if len(runs) == 2 else (runs[0], replace(runs[0], clock=31, messages=(), reports=()))
+
+
+# Minutes that the clocks of all examples divide, so that times stay whole.
+FIRST, SECOND = 120, 120 + 1100
+
+
+def at_common_clocks(runs: tuple[Run, ...]) -> tuple[Run, ...]:
+    """The same events in the same order, with the clocks that all examples have in common."""
+    first, second = (run.clock for run in runs)
+
+    def moved(at: float) -> float:
+        return (
+            at * FIRST / first if at <= first else FIRST + (at - first) * (SECOND - FIRST) / (second - first)
+        )
+
+    def reported(report: Report) -> Report:
+        from_at = None if report.from_at is None else moved(report.from_at)
+        to_at = None if report.to_at is None else moved(report.to_at)
+        return replace(report, at=moved(report.at), from_at=from_at, to_at=to_at)
+
+    return tuple(
+        replace(
+            run,
+            clock=clock,
+            messages=tuple(replace(one, at=moved(one.at)) for one in run.messages),
+            reports=tuple(reported(one) for one in run.reports),
+        )
+        for run, clock in zip(runs, (FIRST, SECOND), strict=True)
+    )
+
+
+# Messages look up their candidates by 32 kinds of equalities. The other kinds are tried.
+NAMES = [f"p{number}" for number in range(35)]
+MANY_KINDS = Run(
+    30, tuple(sub(name, {name: "1"}) for name in NAMES), tuple(m(name, 1, **{name: "1"}) for name in NAMES)
+)
+# An outcome that lands again in a later run counts once.
+FAILED = Report(4, outcome="failed", message_id="m", subscription="a")
+TOLD_TWICE = (
+    Run(
+        10, (sub("a", {}),), (m("m", 1),), (FAILED, Report(6, action="resume", action_id="r", instance="m/a"))
+    ),
+    Run(15, (sub("a", {}),), (), (FAILED,)),
+)
+
+
+def case_of(example: str) -> str:
+    return f"c{EXAMPLES_FROM + [one.number for one in EXAMPLES].index(example)}"
+
+
+def test_worked_examples(project: Project) -> None:
+    """All of them in one lake, beside 200 random cases."""
+    examples = [*(one.runs for one in EXAMPLES), (MANY_KINDS,), TOLD_TWICE]
+    runs = together(
+        united([at_common_clocks(in_two_runs(runs)) for runs in examples], first=EXAMPLES_FROM),
+        at_common_clocks(crowd(0, EXAMPLES_FROM, TWO_RUNS)),
+    )
+    box = Box(project, in_a_file=True)
+    box.check_runs(runs)
+    # Every change says by what, that of a routing failure's report, too.
+    history = project.query("select instance_uid, changed_by from {s}.resequencer__instance_history")
+    report = instance_uid(f"{case_of('27')}.m/routing-failure")
+    changed_by = {row["changed_by"] for row in history if row["instance_uid"] == report}
+    assert changed_by == {"routing", f"{case_of('27')}.reroute m @20"}
+    assert None not in {row["changed_by"] for row in history}
+    # What is rejected is told in words.
+    wrong = project.query(
+        "select input.instance_uid, reason, detail from {s}.resequencer__messagebox where disposition = 'rejected'"
+    )
+    assert all(row["detail"] not in (None, row["reason"]) for row in wrong)
+    zombie = f"{case_of('16')}.x1"
+    assert [row["detail"] for row in wrong if row["instance_uid"] == zombie] == [
+        f"{zombie} is not suspended, or not resumable"
+    ]
+
+
+@pytest.mark.parametrize(("seed", "count", "clocks"), CROWDS[1:])
 def test_random_cases(project: Project, seed: int, count: int, clocks: tuple[float, ...]) -> None:
     Box(project, in_a_file=True).check_runs(crowd(seed, count, clocks))
 
