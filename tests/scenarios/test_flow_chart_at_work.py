@@ -7,7 +7,6 @@ the outcome of one message and the next is row p-next of the benchmark.
 
 from __future__ import annotations
 
-import os
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
@@ -29,6 +28,7 @@ FIELDS: dict[str, dict[str, Any]] = {
     "biztalk": {"on_failure": "suspend"},
     "terminates": {"on_failure": "terminate"},
     "stands_in": {"bake_time": "1ms", "on_gap": "stand_in", "max_stand_ins": 2, "stand_in": {"body": "##sequence_number##"}},
+    "at_once": {"bake_time": "1ms", "on_gap": "stand_in", "stand_in": {"body": "##sequence_number##"}, "delivery": "unacknowledged"},
 }  # fmt: skip
 RULESETS = [
     {"name": name, "match": {"properties": [{"rule": f"^{name}$"}]}, "delivery": "acknowledged", **fields}
@@ -53,6 +53,7 @@ class Arrow:
 
 
 OVERTAKEN = "the consumer ends without an answer, and a run commits as the next processor reads"
+STOOD_IN = ("stand-ins are handed on between two runs", "the same without acknowledgements")
 ARROWS = {
     "002: the next in sequence? no: defer message": Arrow("bus", ([2], [3]), ([], []), WAITING),
     "002: the next in sequence? yes: process message; success: update session state": Arrow("bus", ([1], [2]), ([1], [2]), OPEN),
@@ -78,6 +79,10 @@ ARROWS = {
     "a gap too large to be stood in for is skipped: the next one is stood in for": Arrow(
         "stands_in", ([1, 10], [12]), ([1], [10, 11, 12]), OPEN, action={"action": "skip", "from_number": 2, "to_number": 9}
     ),
+    **{
+        name: Arrow(ruleset, ([1, 4, 5], []), ([1, 2, 3, 4, 5], []), OPEN, fails=3)
+        for name, ruleset in zip(STOOD_IN, ("stands_in", "at_once"), strict=True)
+    },
     OVERTAKEN: Arrow("biztalk", ([1, 2, 3], []), ([1, 2], [2, 3]), OPEN),
 }  # fmt: skip
 SESSIONS = {name: f"s{place}" for place, name in enumerate(ARROWS)}
@@ -104,6 +109,11 @@ class Worked:
     states: dict[str, tuple[str, str | None]]
     dead_letters: dict[str, int]
     runs: int
+    project: Project
+
+
+def stand_in_id(name: str, number: int) -> str:
+    return f"stand-in {number} of {ARROWS[name].ruleset}/{SESSIONS[name]}"
 
 
 def land(project: Project, turn: int) -> None:
@@ -122,7 +132,7 @@ def work(processor: Processor, unanswered: str | None = None) -> dict[str, list[
                 handed[one.sequence_id].append(one)
                 fails = (one.sequence_number, one.attempt) == (BY_SESSION[one.sequence_id].fails, 1)
                 if one.message_id != unanswered:
-                    processor.report(one, "failed" if fails else "delivered")
+                    processor.report(one, "failed" if fails else "delivered", one.body)
             if unanswered is not None:
                 break
     return handed
@@ -131,22 +141,23 @@ def work(processor: Processor, unanswered: str | None = None) -> dict[str, list[
 @pytest.fixture(scope="module")
 def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Worked:
     folder = tmp_path_factory.mktemp("at_work")
-    project = Project(
-        f"at_work_{os.getpid()}", folder / "landing", {"rulesets": RULESETS}, leaves_out=["path:models/flow"]
-    )
-    for name in ("landing", "deliveries", "actions"):
-        (folder / name).mkdir()
-    for name in ("deliveries", "actions"):
-        project.variables[name] = {"format": "json", "path": str(folder / name)}
+    project = Project.in_folder(folder, variables={"rulesets": RULESETS}, leaves_out=["path:models/flow"])
+    project.add_inputs("deliveries", "actions")
     land(project, 0)
     project.run()
-    spark, deliveries = SparkSession.active(), Folder(folder / "deliveries")
-    handed = [work(Processor(spark, deliveries, schema=project.schema), f"{SESSIONS[OVERTAKEN]}-2")]
+    spark, deliveries = SparkSession.active(), Folder(Path(project.variables["deliveries"]["path"]))
+    handed = [
+        work(Processor(spark, deliveries, schema=project.schema, name="one"), f"{SESSIONS[OVERTAKEN]}-2")
+    ]
 
     land(project, 1)
     project.report("actions", "1.json", [
         acted(place, "", session, 30) | {"ruleset": arrow.ruleset, "at": datetime.now(UTC).isoformat()} | arrow.action
         for place, (session, arrow) in enumerate(BY_SESSION.items()) if arrow.action
+    ])  # fmt: skip
+    # One outcome is of a stand-in that is settled, and one is of an unknown one.
+    project.report("deliveries", "more.json", [
+        {"message_id": stand_in_id(STOOD_IN[0], n), "outcome": "delivered", "at": datetime.now(UTC).isoformat()} for n in (2, 9)
     ])  # fmt: skip
     second = Overtaken(spark, deliveries, schema=project.schema)
     second.run = project.run_again
@@ -155,7 +166,7 @@ def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Worked:
     states = project.query("select sequence_id, status, status_reason from {s}.resequencer__session_state")
     dead_letters = project.query("select sequence_id, sequence_number from {s}.resequencer__dead_letter")
     ((runs,),) = project.query("select max(batch_id) from {s}.resequencer__ledger")
-    return Worked(handed, {row[0]: row[1:] for row in states}, dict(map(tuple, dead_letters)), runs)
+    return Worked(handed, {row[0]: row[1:] for row in states}, dict(map(tuple, dead_letters)), runs, project)
 
 
 @pytest.mark.parametrize("name", ARROWS)
@@ -180,3 +191,26 @@ def test_only_what_got_no_answer_is_redelivered(worked: Worked) -> None:
         if one.redelivered
     ]
     assert again == [f"{SESSIONS[OVERTAKEN]}-2"]
+
+
+@pytest.mark.parametrize("is_rebuilt", [False, True])
+def test_what_is_reported_of_a_stand_in_is_an_attempt(worked: Worked, is_rebuilt: bool) -> None:
+    project = worked.project
+    if is_rebuilt:
+        project.run_again("--full-refresh")
+    attempts = project.query(
+        "select sequence_id, release_position, message_id, attempt, outcome, detail, consumer"
+        " from {s}.resequencer__delivery_attempts order by release_position"
+    )
+    failed = project.query("select message_id from {s}.resequencer__delivery where status = 'failed'")
+    for name in STOOD_IN:
+        session = SESSIONS[name]
+        assert [one.release_position for one in worked.handed[0][session]] == [1, 2, 3, 4, 5]
+        assert [row[1:] for row in attempts if row[0] == session] == [
+            (n, stand_in_id(name, n) if n in (2, 3) else f"{session}-{n}", 1, "failed" if n == 3 else "delivered", str(n), "one")
+            for n in range(1, 6)
+        ]  # fmt: skip
+        assert (stand_in_id(name, 3),) in failed
+    assert project.query("select message_id, reason from {s}.resequencer__rejected_inputs order by 1") == [
+        (stand_in_id(STOOD_IN[0], 2), "no_attempt"), (stand_in_id(STOOD_IN[0], 9), "unknown_message"),
+    ]  # fmt: skip

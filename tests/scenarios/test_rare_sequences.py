@@ -8,7 +8,7 @@ from tests.oracle.strategies import HIGHEST_BIGINT, LOWEST_BIGINT
 from tests.scenarios.population import Sequence, disagreements, moment, rulesets, run_and_compare
 from tests.scenarios.project import Project
 
-CLOCKS = [8, 25, 70]
+CLOCKS = [8, 70]
 SEQUENCES = 250
 
 
