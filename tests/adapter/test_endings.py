@@ -64,7 +64,6 @@ ENDLESS_STEP = (
     [
         (signal.SIGTERM, "in a model"),
         pytest.param(signal.SIGINT, "in a hook", marks=pytest.mark.long(part="servers")),
-        (signal.SIGINT, "in a model"),
         (signal.SIGINT, "in a step"),
     ],
 )

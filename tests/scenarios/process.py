@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -13,7 +14,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from tests.java import FEW_ROWS, SHORT_LIFE
+from tests.java import FEW_ROWS, PLANS_ONCE, SHORT_LIFE
 from tests.reporting import count_runs
 from tests.scenarios.project import ROOT, Project
 
@@ -88,6 +89,13 @@ class ProcessProject:
         """Where the schema's tables of an embedded lake are."""
         return Path(self.environment["RESEQUENCER_HOME"]) / "warehouse" / f"{self.schema}.db"
 
+    def continue_in(self, project: Project) -> Path:
+        """Copies the tables of an embedded lake into a project of this process, whose Spark is warm. Returns their folder."""
+        folder = Path(os.environ["RESEQUENCER_HOME"]) / "warehouse" / f"{project.schema}.db"
+        self.warehouse().mkdir(parents=True, exist_ok=True)
+        project.landing = self.landing
+        return Path(shutil.copytree(self.warehouse(), folder))
+
     def contents(self) -> dict[str, list[str]]:
         """Every row of the public tables of a server."""
         read = subprocess.run(
@@ -103,7 +111,7 @@ class ProcessProject:
         tuned = {
             **os.environ,
             "RESEQUENCER_DRIVER_MEMORY": "2g",
-            "RESEQUENCER_JAVA_OPTIONS": f"{SHORT_LIFE} {FEW_ROWS}",
+            "RESEQUENCER_JAVA_OPTIONS": f"{SHORT_LIFE} {FEW_ROWS} {PLANS_ONCE}",
         }
         untouched = {
             name: value

@@ -10,12 +10,17 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from tests.java import FEW_ROWS, SHORT_LIFE
+from tests.java import FEW_ROWS, PLANS_ONCE, SHORT_LIFE
 from tests.reporting import count_runs
 from tests.scenarios.project import ROOT
 
 FORMAT_1, FORMAT_2 = "1c889d8", "10a48da"
 SCHEMA = "lake"
+# Today's profile has these settings. They change no result, and format 1 plans for minutes without them.
+PLANS_LESS = (
+    "-Dspark.sql.constraintPropagation.enabled=false -Dspark.sql.optimizer.dynamicPartitionPruning.enabled=false"
+    " -Dspark.sql.requireAllClusterKeysForCoPartition=false -Dspark.sql.ui.explainMode=simple"
+)
 
 # Runs in the release's folder, with its adapter and its profile. It parses once, since only the clock changes.
 RUN_RELEASE = """
@@ -86,7 +91,7 @@ def write_lake(
     parts = ["dbt_project.yml", "profiles.yml", "macros", "models", "python", "tests/generic"]
     archive = subprocess.run(["git", "archive", commit, *parts], cwd=ROOT, capture_output=True, check=False)
     assert archive.returncode == 0, f"This test needs the whole git history: {archive.stderr!r}"
-    subprocess.run(["tar", "-x"], cwd=code, input=archive.stdout, check=True)
+    subprocess.run(["tar", "-x", "--exclude=*unit_tests.yml"], cwd=code, input=archive.stdout, check=True)
     runs = [
         {
             "files": {str(path): text for path, text in step.files(folder).items()},
@@ -98,7 +103,7 @@ def write_lake(
     environment = {
         **os.environ, "PYTHONPATH": str(code / "python"), "RESEQUENCER_HOME": str(folder / "home"), "RESEQUENCER_SCHEMA": SCHEMA,
         "RESEQUENCER_TARGET": "embedded", "RESEQUENCER_SHUFFLE_PARTITIONS": "2", "RESEQUENCER_DRIVER_MEMORY": "2g",
-        "RESEQUENCER_JAVA_OPTIONS": f"{SHORT_LIFE} {FEW_ROWS} -Xss64m",
+        "RESEQUENCER_JAVA_OPTIONS": f"{SHORT_LIFE} {FEW_ROWS} {PLANS_ONCE} {PLANS_LESS} -Xss64m",
     }  # fmt: skip
     count_runs(len(runs))
     asked = {"runs": runs, "views": views, "answer": str(folder / "shown.json")}

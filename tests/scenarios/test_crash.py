@@ -154,33 +154,23 @@ def kill_in_ledger(victim: ProcessProject, settings: dict[str, Any]) -> set[Path
     return orphans
 
 
-def test_a_first_run_and_one_with_carried_state_are_killed_while_they_write(new_project, lake, tmp_path):
-    draw = random.Random(1)
-    undisturbed, recovered = new_project(), new_project()
-    first, second = (
-        ProcessProject.in_lake(tmp_path / name, undisturbed.landing) for name in ("first", "second")
-    )
-
-    # This process continues the first victim's files. That is faster than another process.
-    settings = land_run(undisturbed, 0, draw)
-    kill_in_ledger(first, settings)
-    files = shutil.copytree(first.warehouse(), lake / "warehouse" / f"{recovered.schema}.db")
-    recovered.landing = undisturbed.landing
-    for project in (undisturbed, recovered):
-        project.run(*LEDGER, **settings)
-    assert stored_differences(SparkSession.active().sql, undisturbed.schema, files) == []
-    assert recovered.query("select 1 from {s}.resequencer__ledger where disposition = 'pending'")
-
-    shutil.copytree(files, second.warehouse())
-    settings = land_run(undisturbed, 1, draw)
-    orphans = kill_in_ledger(second, settings)
-    age_files(second.warehouse())
-    second.run(*LEDGER, **settings)
-    undisturbed.run(*LEDGER, **settings)
-    assert stored_differences(SparkSession.active().sql, undisturbed.schema, second.warehouse()) == []
-    assert [file for file in orphans if file.exists()] == [], (
-        "the clean-up removes the files of the killed run"
-    )
+def test_a_first_run_and_one_with_carried_state_are_killed_while_they_write(new_project, tmp_path):
+    draw, undisturbed, files = random.Random(1), new_project(), None
+    for number in range(2):
+        victim = ProcessProject.in_lake(tmp_path / f"victim_{number}", undisturbed.landing)
+        if files:
+            shutil.copytree(files, victim.warehouse())
+        settings = land_run(undisturbed, number, draw)
+        orphans = kill_in_ledger(victim, settings)
+        recovered = new_project()
+        files = victim.continue_in(recovered)
+        age_files(files)
+        for project in (undisturbed, recovered):
+            project.run(*LEDGER, **settings)
+        assert stored_differences(SparkSession.active().sql, undisturbed.schema, files) == []
+        assert recovered.query("select 1 from {s}.resequencer__ledger where disposition = 'pending'")
+    left = [file for file in orphans if (files / file.relative_to(victim.warehouse())).exists()]
+    assert left == [], "the clean-up removes the files of the killed run"
 
 
 @pytest.mark.long(part="kills")

@@ -305,13 +305,14 @@ def test_killed_runs_lose_and_double_nothing(
             print(f"kill {kill + 1}, exit code {process.returncode}, after: {[step, *said][-1]}", flush=True)
             assert process.returncode == -signal.SIGKILL
             assert not left_running(process.pid)
-    victim.run("--select", "+resequencer__ledger", **settings)
+    files = victim.continue_in(project)
+    project.run("--select", "+resequencer__ledger", **settings)
     spark = SparkSession.active()
-    read_in = f"delta.`{victim.warehouse()}/resequencer__arrivals` where kind = 'record'"
+    read_in = f"delta.`{files}/resequencer__arrivals` where kind = 'record'"
     (arrived,) = spark.sql(f"select count(*), count(distinct file_path, place) from {read_in}").collect()
     assert tuple(arrived) == (count, count)
     (released,) = spark.sql(
         "select count(*), count(distinct sequence_id, sequence_number), count(distinct sequence_id)"
-        f" from delta.`{victim.warehouse()}/resequencer__ledger` where disposition = 'released'"
+        f" from delta.`{files}/resequencer__ledger` where disposition = 'released'"
     ).collect()
     assert tuple(released) == (count, count, 40)
