@@ -224,7 +224,7 @@ def test_malformed_records_fail_and_the_good_around_them_pass(project: Project) 
     }  # fmt: skip
     unreadable = sorted(row["raw_record"] for row in failures if len(row["message_id"]) == 32)
     assert unreadable == sorted(str(record) for record in bad[:7])
-    assert all(row["raw_record"] and row["detail"] for row in failures)
+    assert all(row["raw_record"] and row["detail"].count("/mixed.json") == 1 for row in failures)
     assert len(failures) == len(bad) - 2
     released = project.query("select sequence_number from {s}.resequencer__released order by 1")
     assert [row[0] for row in released] == [1, 2, 3, 4, 5]
@@ -240,14 +240,24 @@ def test_relation_is_read_where_it_lies(project: Project, tmp_path: Path) -> Non
         "create table {s}.raw_events using delta as select id as kafka_offset, concat('m', id) as message_id, 's' as sequence_id,"
         " id as sequence_number, timestamp'2026-02-01 00:00:00' + make_interval(0,0,0,0,0,0,id) as arrived_at from range(1, 11)"
     )
+    project.query("insert into {s}.raw_events values (0, 'high', 'keys', 10, timestamp'2026-02-01')")
     relation = new_schema(project)
+    by_keys = {"match": {"properties": [{"sequence_id": "^keys$"}]}, "key_type": "long", "bake_time": "1m"}
+    relation.variables["rulesets"] = [{"name": "keys", **by_keys}, {"name": "numbers"}]
+    relation.leaves_out = project.leaves_out
     relation.run(as_of="2026-02-02T00:00:00Z")
-    assert relation.verdict_counts() == {"released": 10}
+    assert relation.verdict_counts() == {"released": 11}
     project.query(
         "insert into {s}.raw_events select id, concat('m', id), 's', id, timestamp'2026-02-03' from range(11, 13)"
     )
-    relation.run(as_of="2026-02-04T00:00:00Z")
-    assert relation.verdict_counts() == {"released": 12}
+    # Nothing tells equal rows apart, yet each is late by itself.
+    project.query(
+        "insert into {s}.raw_events select 13, 'low', 'keys', 3, timestamp'2026-02-03 02:00:00' from range(3)"
+    )
+    relation.run_again(as_of="2026-02-04T00:00:00Z")
+    assert relation.verdict_counts() == {"released": 13, "bypass/late": 3}
+    late = relation.query("select late_by_ms from {s}.resequencer__bypass")
+    assert late == [((50 * 60 - 1) * 60_000,)] * 3
     tables = {row["tableName"] for row in relation.query("show tables in {s}")}
     assert "resequencer__arrivals" not in tables
 
@@ -259,24 +269,6 @@ def test_relation_is_read_where_it_lies(project: Project, tmp_path: Path) -> Non
         "counted by whole numbers, and until now they were taken from resequencer__landing"
         in failure_text(refused)
     )
-
-
-def test_rows_of_a_table_that_are_equal_are_late_each_by_itself(project: Project) -> None:
-    """Nothing tells them apart, so nothing that is looked up by message may count them together."""
-    project.query("create schema {s}")
-    project.query(
-        "create table {s}.raw_events using delta as select 1L as kafka_offset, 'high' as message_id, 's' as sequence_id,"
-        " 10L as sequence_number, timestamp'2026-02-01' as arrived_at"
-    )
-    relation = new_schema(project)
-    relation.variables["rulesets"] = [{"name": "keys", "key_type": "long", "bake_time": "1m"}]
-    relation.run(as_of="2026-02-01T01:00:00Z")
-    project.query(
-        "insert into {s}.raw_events select 2L, 'low', 's', 3L, timestamp'2026-02-01 02:00:00' from range(3)"
-    )
-    relation.run(as_of="2026-02-01T03:00:00Z")
-    late = relation.query("select late_by_ms from {s}.resequencer__bypass where reason = 'late'")
-    assert [row["late_by_ms"] for row in late] == [7_140_000] * 3
 
 
 def new_schema(project: Project) -> Project:

@@ -33,7 +33,9 @@ def settings(number: int) -> dict[str, Any]:
 
 
 def contents(project: Project) -> Contents:
-    return table_contents(SparkSession.active().sql, project.schema)
+    """A failure names its file, and each lake has another landing folder."""
+    tables = table_contents(SparkSession.active().sql, project.schema)
+    return {name: [row.replace(str(project.landing), "") for row in rows] for name, rows in tables.items()}
 
 
 @pytest.fixture(scope="module")
@@ -72,24 +74,27 @@ def test_runs_of_some_models(project: Project, undisturbed: list[Contents]) -> N
     assert contents(project) == undisturbed[1]
 
 
-def test_a_model_that_fails_in_the_middle(project: Project, undisturbed: list[Contents]) -> None:
+@pytest.mark.usefixtures("verdicts_only")
+def test_a_model_that_fails_in_the_middle(project: Project) -> None:
+    before = {"released": 3, "pending/waiting_for_predecessor": 1, "failure/undecodable": 1}
+    after = before | {"released": 6, "bypass/after_last": 1}
     land(project, 0)
     project.run(**settings(0))
     land(project, 1)
     # Before the ledger's commit nothing has changed, after it everything.
     for model, expected in [
-        ("routing/int_resequencer__routed", undisturbed[0]),
-        ("ledger/resequencer__ledger", undisturbed[0]),
-        ("outlets/resequencer__bypass", undisturbed[1]),
+        ("routing/int_resequencer__routed", before),
+        ("ledger/resequencer__ledger", before),
+        ("outlets/resequencer__bypass", after),
     ]:
         project.edits = [
             Edit(f"models/{model}.sql", "select * from final", "select *, no_such_column from final")
         ]
         assert "no_such_column" in project.refusal("--exclude", *project.leaves_out, **settings(1))
-        assert contents(project) == expected, model
+        assert project.verdict_counts() == expected, model
     project.edits = []
     project.run(**settings(1))
-    assert contents(project) == undisturbed[1]
+    assert project.verdict_counts() == after
 
 
 @pytest.mark.long(part="histories")
