@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import Any
 
 from pyspark.sql import SparkSession
+from tests.java import FEW_ROWS, SHORT_LIFE
 from tests.scenarios.cluster import standalone_cluster, stop, wait_until
 from tests.scenarios.process import ProcessProject
 from tests.scenarios.project import Project
@@ -33,7 +35,9 @@ def test_a_cluster_gives_what_an_embedded_spark_gives_though_a_worker_is_killed(
         for number in range(20)
         if number != 7
     ]
-    project.land("part-1.json", records)
+    project.land("part-1.json", records[::2])
+    # The workers read this one with the project's Python.
+    project.land("part-2.json", [json.dumps(records[1::2], indent=1)])
     settings: dict[str, Any] = {"rulesets": RULESETS, "as_of": "2026-01-01T02:00:00Z"}
     project.run("--select", "+resequencer__ledger", **settings)
 
@@ -41,7 +45,7 @@ def test_a_cluster_gives_what_an_embedded_spark_gives_though_a_worker_is_killed(
         lake = ProcessProject.in_lake(
             tmp_path / "lake", project.landing,
             RESEQUENCER_TARGET="cluster", RESEQUENCER_SPARK_MASTER=cluster.address, SPARK_LOCAL_IP="127.0.0.1",
-            RESEQUENCER_EXECUTOR_MEMORY="1g",
+            RESEQUENCER_EXECUTOR_MEMORY="1g", RESEQUENCER_JAVA_OPTIONS=f"{SHORT_LIFE} {FEW_ROWS}",
         )  # fmt: skip
         run = lake.start("--exclude", *project.leaves_out, advice=True, python_models=True, **settings)
         # What several steps of the ledger read has been written, and they read it.

@@ -6,6 +6,7 @@ import json
 import os
 import shutil
 from datetime import datetime
+from unittest.mock import patch
 
 import pandas as pd
 import pytest
@@ -13,6 +14,8 @@ from tests.scenarios.project import ROOT, Project, spark_settings
 from tests.scenarios.scenario import OUTLETS
 from tests.scenarios.scenario_lake import read_views
 from tests.scenarios.test_cases import PREFIX, REF, answers, check_answers, check_outlets
+
+from dbt.adapters.sparksession.landing import survey
 
 ORDINARY = ROOT.parent / "shared" / "ordinary_files"
 CASES = {path.stem: json.loads(path.read_text()) for path in sorted(ROOT.glob("tests/cases/inputs/*.json"))}
@@ -135,6 +138,21 @@ def test_files_that_change(project):
         )
         == 7
     )
+
+
+def test_a_clean_file_that_grows_during_the_run_is_left_to_the_next(project):
+    file = project.landing / "a.json"
+    put(file, line("a1"))
+
+    def survey_then_append(*arguments):
+        plans = survey(*arguments)
+        put(file, line("a1") + line("a2")[:20])
+        return plans
+
+    with patch("dbt.adapters.sparksession.landing.survey", survey_then_append):
+        assert "has changed during the run" in project.refusal("--select", "resequencer__arrivals")
+    put(file, line("a1") + line("a2"))
+    assert decode(project, "message_id")[0] == [("a1",), ("a2",)]
 
 
 def test_stored_times_and_envelopes_in_remote_storage(project):

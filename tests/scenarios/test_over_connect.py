@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -39,7 +40,9 @@ def test_the_same_tables_as_embedded(remote: str, project: Project, tmp_path: Pa
         shutil.copy(file, project.landing)
     # Of those without a zone, none and two are the same hour in the server's.
     times = ["2026-03-08 02:30:00", "2026-03-08T03:10:00", "2026-11-01 01:30:00", "2026-11-01T01:30:00-05:00"]
-    project.land("times.json", [message(n, 0, "times", arrived_at=time) for n, time in enumerate(times, 1)])
+    # An array, so the server's workers read it with the project's Python.
+    timed = [message(n, 0, "times", arrived_at=time) for n, time in enumerate(times, 1)]
+    project.land("times.json", [json.dumps(timed)])
     rulesets = [{"name": "all", "bake_time": "10m"}]
     # Nothing but the server says what the session's time zone is.
     profile = (ROOT / "profiles.yml").read_text()

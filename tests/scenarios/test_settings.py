@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
+from dbt.adapters.factory import FACTORY
 from dbt_common.exceptions import CompilationError
 from pyspark.sql import SparkSession
 from tests.scenarios.project import Project, copy_of_project, failure_text
@@ -970,3 +972,11 @@ def test_what_rulesets_have_by_default(call_macro: Callable[..., Any]) -> None:
         "capacity": 5, "name": "b", "bake_time": "1s", "session_size": 0, "on_overflow": "release",
     }  # fmt: skip
     assert call_macro("_ruleset_entries", {}) is None
+
+
+@pytest.mark.parametrize("name", ["resequencer__ruleset", "RESEQUENCER__RULESETS", "Resequencer_rulesets"])
+def test_a_misspelled_variable_of_the_project_file_is_reported(call_macro, name):
+    of_project = FACTORY.lookup_adapter("sparksession").config.vars.vars
+    told = f"dbt_project.yml: vars has an unknown field {name}; did you mean resequencer__rulesets"
+    with patch.dict(of_project, {name: []}), pytest.raises(CompilationError, match=told):
+        call_macro("check_variable_names")

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import json
 import re
+import subprocess
+from pathlib import Path
 from typing import Any
 
 import pytest
-from tests.scenarios.project import Project
+from tests.scenarios.project import ROOT, Project
 
 from resequencer.why import operation_of
 
@@ -110,3 +112,14 @@ def test_the_arguments_of_make_why() -> None:
     options = ["m4", "--ruleset", "orders", "--sequence", "s", "--"]
     assert operation_of(options) == ["--quiet", "run-operation", "why", "--args", asked]
     assert operation_of([*options, "--vars", "{}"])[-3:] == [asked, "--vars", "{}"]
+
+
+def test_make_why_takes_an_id_as_text(tmp_path: Path) -> None:
+    """A stand-in for Python prints the arguments that make gives it."""
+    python = tmp_path / "python"
+    python.write_text('#!/bin/sh\nprintf "%s\\n" "$@"\n')
+    python.chmod(0o755)
+    message_id = "a$b $(shell false) `false` \"c\" 'd'; e"
+    command = ["make", "--silent", "--old-file=setup", "why", f"BIN={tmp_path}", f"MESSAGE={message_id}"]
+    made = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True)
+    assert made.stdout.splitlines() == ["-m", "resequencer.why", message_id, "--"]
