@@ -6,6 +6,8 @@
             ~ ' Land new records under a new name',
         'unfinished': 'have the names of unfinished uploads, and are left alone until they are renamed',
         'waiting': 'end with an unfinished record. It is read when it is complete, or as it is once the file is an hour old',
+        'continued': 'had an unfinished last line that an earlier run took in as it was. The whole line is read again, and may be bypassed as a duplicate.'
+            ~ ' Have their writer use a name such as x.tmp until it has finished',
         'replaced': 'have been replaced, and are read as new files',
         'untimed': 'have no arrived_at, so their records arrive at the modification time of the file. To use a field, set resequencer__columns.arrived_at',
         'below': 'lie in subfolders and are not read. If they are an archive, begin the name of the subfolder with an underscore: a moved file'

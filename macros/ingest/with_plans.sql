@@ -34,6 +34,7 @@
             {%- do by_schema.setdefault(plan.schema, []).append(file) if plan.reader == 'python' -%}
             {%- do told.setdefault('waiting', []).append(file.path) if plan.state.waits -%}
             {%- do told.setdefault('replaced', []).append(file.path) if plan.is_replaced -%}
+            {%- do told.setdefault('continued', []).append(file.path) if plan.is_continued -%}
         {%- endif -%}
     {%- endfor -%}
     {%- if kept | selectattr('reader', 'eq', 'sql') | list | length < files | length -%}

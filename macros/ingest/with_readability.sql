@@ -44,8 +44,8 @@
     {%- for file in broken -%}
         {%- set outlet = 'resequencer__failure' if landing.setting == 'resequencer__landing' else 'resequencer__rejected_inputs' -%}
         {%- do exceptions.warn(
-            landing.setting ~ ': ' ~ file.path ~ ' cannot be read to its end. The records before the fault are taken in. Land the others under a new name.'
-            ~ ' The file becomes a row of ' ~ outlet ~ '.'
+            landing.setting ~ ': ' ~ file.path ~ ' cannot be read to its end. The records before the fault are taken in.'
+            ~ ' The file becomes a row of ' ~ outlet ~ ', which names the cause.'
         ) -%}
     {%- endfor -%}
     {%- for fault, paths in left.items() -%}

@@ -65,8 +65,9 @@ def test_an_unfinished_record_is_a_failure_once_it_has_waited():
 def test_the_last_row_needs_no_line_end_unless_its_writer_writes_them():
     first, records = taken("message_id,body\n1,a", CSV)
     assert bodies(records) == ["a"]
-    assert bodies(taken("message_id,body\n1,a\n2,b", CSV, first.state)[1]) == ["b"]
-    assert bodies(taken("message_id,body\n1,ab\n2,b", CSV, first.state)[1]) == ["ab"]
+    for grown, new, is_continued in [("1,a\n2,b", ["b"], False), ("1,ab\n2,b", ["ab"], True)]:
+        plan, records = taken(f"message_id,body\n{grown}", CSV, first.state)
+        assert (bodies(records), plan.is_continued) == (new, is_continued)
     ended, _ = taken("message_id,body\n1,a\n", CSV)
     plan, records = taken("message_id,body\n1,a\n2,b", CSV, ended.state)
     assert (records, plan.state.waits) == ([], True)

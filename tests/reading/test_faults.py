@@ -34,6 +34,7 @@ def read(content, format, options=None, **fields):
         ("csv", HEADER + '1,a\n2,"open\n3,"b"\n', '2,"open', ["line 3", "no closing quote"]),
         ("csv", HEADER + '1,a\n2,"say "hi" now"\n3,b\n', '2,"say "hi" now"', ["line 3", "options.escape"]),
         ("csv", HEADER + "1,a\n2,x,y\n3,b\n", "2,x,y", ["line 3", "3 cells", "2 columns"]),
+        ("csv", "message_id,body,,\n1,a,,\n2,x, y,\n3,b,,\n", "2,x, y,", ["line 3", "2 columns"]),
         ("csv", HEADER + f"1,a\n2,{'x' * 400_000}\n3,b\n", "2," + "x" * 998, ["line 3", "max_record_size"]),
     ],
     ids=lambda value: str(value)[:30],
@@ -98,6 +99,24 @@ def test_a_workbook_is_one_failure():
 )  # fmt: skip
 def test_a_form_of_csv(content, options, fields):
     assert fields_of(read(content, "csv", options)) == [fields]
+
+
+def test_a_column_without_a_name_is_read_if_a_setting_uses_it():
+    assert fields_of(read("message_id;\n1;a\n", "csv", mapped=["_c1"])) == [{"message_id": "1", "_c1": "a"}]
+
+
+def test_rows_are_read_by_the_order_of_the_header_above_them():
+    records = read(f"{HEADER}1,a\nbody,message_id\nb,2\n{HEADER}3,c\n", "csv")
+    assert [(one["message_id"], one["body"]) for one in fields_of(records)] == [
+        ("1", "a"),
+        ("2", "b"),
+        ("3", "c"),
+    ]
+
+
+def test_guessed_escapes_leave_a_path_as_it_is():
+    records = read(HEADER + r'1,"\\srv\share, x"' + "\n" + r'2,"a \"q\" \\"' + "\n", "csv")
+    assert [one["body"] for one in fields_of(records)] == [r"\\srv\share, x", 'a "q" \\']
 
 
 def test_another_spelling_keeps_the_digits_of_its_number():

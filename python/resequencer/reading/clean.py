@@ -115,6 +115,7 @@ def _is_plain(layout: Layout, settings: Settings) -> bool:
         layout.fault is None
         and layout.dialect == given_dialect(settings)
         and layout.first_line == (2 if layout.header else 1)
+        and layout.widths(settings)[1] == len(layout.names)
         and not other_spellings(layout.names, settings)
         and (layout.dialect.separator + layout.dialect.quote).isascii()
         and len(layout.dialect.separator) == 1
@@ -128,7 +129,10 @@ def _csv_count(layout: Layout, block: bytes, lines: list[bytes]) -> int:
     dialect = layout.dialect
     separator, quote = dialect.separator.encode(), dialect.quote.encode()
     _require(not dialect.comment or b"\n" + dialect.comment.encode() not in b"\n" + block)
-    _require(layout.header is None or layout.header.text.encode() not in lines[1:])
+    if layout.header:
+        # The header must not come again, in any order of its columns.
+        size, letters = len(layout.header.text.encode()), sorted(layout.header.text.encode())
+        _require(not any(len(line) == size and sorted(line) == letters for line in lines[1:]))
     _require(not re.search(b"\n[ \t%s]*\n" % re.escape(separator + quote), b"\n%s\n" % block))
     if quote and quote in block:
         _require(

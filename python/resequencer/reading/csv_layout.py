@@ -40,6 +40,17 @@ class Layout:
     fault: str | None = None
     """Why no line can be read."""
 
+    def widths(self, settings: Settings) -> tuple[int, int]:
+        """The least and the most cells of a row, without empty ones at its end.
+
+        A separator at the end of the header makes no column, unless a setting uses its name.
+        """
+        cells = self.header.cells if self.header else self.names
+        used = {name.lower() for name in (*settings.mapped, *settings.declared)}
+        least = max((place for place, cell in enumerate(cells, 1) if cell.strip()), default=0)
+        most = max((place for place, name in enumerate(self.names, 1) if name.lower() in used), default=0)
+        return least, max(least, most)
+
 
 def given_dialect(settings: Settings) -> Dialect:
     """Return the dialect of the options, with RFC 4180 for those that are not set."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import chain, dropwhile, islice
+from itertools import chain, islice
 from json.encoder import encode_basestring as quoted
 
 from resequencer.reading.content import BrokenFileError
@@ -17,7 +17,7 @@ from resequencer.reading.model import Record, Settings, other_spellings, text_si
 def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = None) -> Iterator[Record]:
     """Yield the rows below the header. Empty rows and repeated headers are no records."""
     layout, lines = layout_and_lines(chunks, settings)
-    dialect = replace(layout.dialect, escape=escape or layout.dialect.escape)
+    dialect = replace(layout.dialect, escape=escape, is_guessed=True) if escape else layout.dialect
     names, header = layout.names, layout.header.cells if layout.header else None
     spellings = other_spellings(names, settings)
     keys = [f"{quoted(name)}:" for name in (*names, *spellings)]
@@ -26,17 +26,28 @@ def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = 
     trims_end = settings.is_on("ignoretrailingwhitespace")
     # Files that were joined keep their byte order marks.
     marked_header = f"\ufeff{layout.header.text}" if layout.header else None
-    # A separator at the end of the header makes no column that a row needs.
-    needed = len(list(dropwhile(lambda cell: not cell.strip(), reversed(header or names))))
+    least, most = layout.widths(settings)
+    # Files that were joined may have their columns in different orders.
+    header_cells, order = set(header or ()), None
 
     for line, text, cells, fault, is_open in rows_of(lines, dialect, settings.max_record_size):
         if len(text) > settings.max_record_size:
             yield too_long(text, line, settings)._replace(is_open=is_open)
             continue
-        if not fault and (cells == header or text == marked_header or not "".join(cells).strip(" \t")):
+        if not fault and not "".join(cells).strip(" \t"):
             continue
-        if not fault and (len(cells) < needed or any(cells[len(names) :])):
-            fault = _width_fault(len(cells), layout)
+        if not fault and header and (cells == header or text == marked_header):
+            order = None
+            continue
+        if header and cells and cells[0] in header_cells and sorted(cells) == sorted(header):
+            order = [cells.index(cell) for cell in header]
+            continue
+        if order and len(cells) == len(order):
+            cells = [cells[place] for place in order]
+        elif order and not fault:
+            fault = _width_fault(len(cells), len(order), layout)
+        if not fault and (len(cells) < least or any(cells[most:])):
+            fault = _width_fault(len(cells), most, layout)
         if fault or layout.fault:
             fault = f"the record cannot be read as csv: {layout.fault or fault}"
             yield Record(text, fault=fault, line=line, is_readable=False, is_open=is_open)
@@ -71,7 +82,7 @@ def _raising(error: Exception) -> Iterator[Line]:
     raise error
 
 
-def _width_fault(width: int, layout: Layout) -> str:
-    expected = f"{'the header has' if layout.header else 'the file has'} {len(layout.names)} columns"
-    fix = "quote each cell that contains the separator" if width > len(layout.names) else "complete the row"
+def _width_fault(width: int, columns: int, layout: Layout) -> str:
+    expected = f"{'the header names' if layout.header else 'the file has'} {columns} columns"
+    fix = "quote each cell that contains the separator" if width > columns else "complete the row"
     return f"the row has {width} cells, and {expected}. Fix: {fix}"

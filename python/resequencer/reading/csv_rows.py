@@ -29,6 +29,8 @@ class Dialect:
     skips_blanks: bool = False
     """Blanks after a separator are no part of the cell."""
     comment: str = ""
+    is_guessed: bool = False
+    """No option names the escape character. Then a cell with a lone one keeps all but those before quotes."""
 
     @cached_property
     def _escaped_cell(self) -> re.Pattern[str]:
@@ -41,7 +43,11 @@ class Dialect:
         escaped = re.compile(f"{re.escape(self.escape)}([{re.escape(self.escape + self.quote)}])")
 
         def doubled(cell: re.Match[str]) -> str:
-            text = escaped.sub(r"\1", cell[2]).replace(self.quote, 2 * self.quote)
+            if self.is_guessed and self.escape in escaped.sub("", cell[2]):
+                text = cell[2].replace(self.escape + self.quote, self.quote)
+            else:
+                text = escaped.sub(r"\1", cell[2])
+            text = text.replace(self.quote, 2 * self.quote)
             # A doubled quote is a fault in this dialect. With a character between them, `csv` says so.
             return cell[1] + text + "?".join(cell[3])
 

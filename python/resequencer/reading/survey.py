@@ -59,6 +59,8 @@ class Plan:
     fault: str | None = None
     """Why the file cannot be read to its end."""
     is_replaced: bool = False
+    is_continued: bool = False
+    """An earlier run took in a last line that its writer has continued since."""
 
 
 def survey(file: File, settings: Settings, before: State | None = None, may_wait: bool = True) -> Plan:
@@ -174,12 +176,13 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
             escape, tally = "\\", escaped
     total = tally.finished + len(tally.open_records)
     waits = False
+    is_continued = before is not None and before.count <= tally.known < before.count + len(
+        before.open_records
+    )
     if tally.open_records and tally.known < total and may_wait and settings.follows:
         # Many writers leave out the last line end. One that has appended to a finished line, or has continued
         # an open one, does not.
-        ends_its_lines = before is not None and (
-            not before.open_records or tally.known < before.count + len(before.open_records)
-        )
+        ends_its_lines = before is not None and (not before.open_records or is_continued)
         waits = tally.is_open_faulty or ends_its_lines or _is_being_written(file, settle=True)
     stop = max(tally.finished, tally.known) if waits else total
     state = replace(
@@ -187,9 +190,8 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
     )
     reader: Literal["python", "nobody"] = "python" if stop > tally.known or tally.broken else "nobody"
     names = layout_and_lines(decoded(file, settings), settings)[0].names if settings.format == "csv" else ()
-    return Plan(
-        reader, state, tally.known, stop, escape, names=names, has_time=tally.has_time, fault=tally.broken
-    )
+    plan = Plan(reader, state, tally.known, stop, escape, names=names, has_time=tally.has_time)
+    return replace(plan, fault=tally.broken, is_continued=is_continued)
 
 
 def _may_have_escapes(file: File, settings: Settings) -> bool:
