@@ -96,7 +96,10 @@ numbered as (
         {{ by_ruleset('value') }} as key_value,
         {{ by_ruleset('number') }} as key_number,
         case
-            when arrived_at_text rlike '^[0-9]+([.][0-9]+)?$' then ' (resequencer__columns says what it counts, as timestamp_millis(x))'
+            when arrived_at_text rlike '^[0-9]+([.][0-9]+)?$'
+                then '. Fix: name its unit in resequencer__columns.arrived_at, as in timestamp_millis(x) or timestamp_seconds(x)'
+            when arrived_at_text rlike '^[0-9]{1,2}[./-][0-9]{1,2}[./-][0-9]{2}'
+                then '. Fix: name the order of day and month in resequencer__columns.arrived_at, as in to_timestamp(x, "d.M.y H:mm")'
             else ''
         end as hint
     from keyed

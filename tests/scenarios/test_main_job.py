@@ -199,7 +199,7 @@ def test_malformed_records_fail_and_the_good_around_them_pass(project: Project) 
         message(6, 6, message_id="beyond", sequence_number=2**63),
         message(6, 6, message_id="far-beyond", sequence_number=10**30),
         message(6, 6, message_id="no-time", arrived_at=None),
-        message(6, 6, message_id="no-such-time", arrived_at="yesterday"),
+        message(6, 6, message_id="no-such-time", arrived_at="01/02/2026 10:00"),
         message(6, 6, message_id="flag", is_last="perhaps"),
         message(6, 6, message_id="total", sequence_total="many"),
         message(6, 6, message_id="properties", properties="none"),
@@ -225,6 +225,8 @@ def test_malformed_records_fail_and_the_good_around_them_pass(project: Project) 
     unreadable = sorted(row["raw_record"] for row in failures if len(row["message_id"]) == 32)
     assert unreadable == sorted(str(record) for record in bad[:7])
     assert all(row["raw_record"] and row["detail"].count("/mixed.json") == 1 for row in failures)
+    (ambiguous,) = (row["detail"] for row in failures if row["message_id"] == "no-such-time")
+    assert "01/02/2026 10:00. Fix: name the order of day and month" in ambiguous
     assert len(failures) == len(bad) - 2
     released = project.query("select sequence_number from {s}.resequencer__released order by 1")
     assert [row[0] for row in released] == [1, 2, 3, 4, 5]
