@@ -12,12 +12,12 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
+from tests.scenarios.tables import OUTLETS
 
 # Most cases of tests/cases run at SECOND and at END as they are written. Heartbeats of 5 s and 10 s tick at 0.
 ORIGIN = datetime(2026, 1, 1, 0, 29, 40, tzinfo=UTC)
 CLOCKS = FIRST, SECOND, END = 5, 20, (datetime(2026, 1, 3, tzinfo=UTC) - ORIGIN).total_seconds()
 
-OUTLETS = ("released", "bypass", "failure", "nohit", "pending")
 VIEWS = (
     *OUTLETS, "next_expected", "sequence_completeness", "missing_ranges", "sequence_closure", "session_state", "session_history",
     "delivery", "delivery_attempts", "dead_letter", "actions_applied", "rejected_inputs", "handover", "acknowledgeable", "ruleset_status",

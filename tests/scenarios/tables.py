@@ -7,10 +7,15 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+OUTLETS = ("released", "bypass", "failure", "nohit", "pending")
 TABLES = [
-    "released", "bypass", "failure", "nohit", "pending", "next_expected",
-    "sequence_completeness", "missing_ranges", "sequence_closure", "acknowledgeable",
-]  # fmt: skip
+    *OUTLETS,
+    "next_expected",
+    "sequence_completeness",
+    "missing_ranges",
+    "sequence_closure",
+    "acknowledgeable",
+]
 
 # Not in every project (resequencer__advice), or left out of it (LEFT_OUT).
 OTHERS = [

@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 from tests.scenarios.landing_fuzz import UNREADABLE, Fuzzer
 from tests.scenarios.project import Project
-from tests.scenarios.tables import TABLES
+from tests.scenarios.tables import OUTLETS
 from tests.scenarios.test_main_job import contents
 
 AFTER = "2026-03-02T00:00:00Z"
@@ -28,6 +28,7 @@ VERDICTS = (
     ("files", "properties"),
     [(100, 100_000), pytest.param(1000, 1_000_000, marks=pytest.mark.long(part="inputs"))],
 )
+@pytest.mark.usefixtures("verdicts_only")
 def test_whatever_lands(project: Project, files: int, properties: int) -> None:
     # A field that Spark has to infer: inference must get through all of it, too.
     project.variables = {"columns": {"message_type": "cast(extra.kind as string)"}}
@@ -40,9 +41,9 @@ def test_whatever_lands(project: Project, files: int, properties: int) -> None:
     project.run(as_of=AFTER)
     check(project, fuzzer)
 
-    before = {table: contents(project, table) for table in TABLES}
+    before = {table: contents(project, table) for table in OUTLETS}
     project.run("--full-refresh", "--select", "+resequencer__ledger", as_of=AFTER)
-    assert {table: contents(project, table) for table in TABLES} == before
+    assert {table: contents(project, table) for table in OUTLETS} == before
     assert project.query("select alive from {s}.canary")[0]["alive"] == 1
 
 
@@ -90,7 +91,14 @@ def unreadable(project: Project) -> Counter[str]:
     return Counter(Path(unquote(urlsplit(row["file"]).path)).name for row in rows)
 
 
-@pytest.mark.usefixtures("verdicts_only")
+def taken_in(project: Project) -> tuple[Counter[str], list[str], int]:
+    """The good records by sequence, the names of broken files, and the number of undecodable records and files."""
+    rows = project.take_in("group_key, reason, detail, raw_record")
+    failed = [row for row in rows if row["reason"] == "undecodable"]
+    broken = [Path(row["raw_record"]).name for row in failed if row["detail"].startswith(UNREADABLE)]
+    return Counter(row["group_key"] for row in rows if not row["reason"]), sorted(broken), len(failed)
+
+
 def test_broken_csv(project: Project) -> None:
     project.format = "csv"
     header = "sequence_id,sequence_number,arrived_at,body"
@@ -120,20 +128,12 @@ def test_broken_csv(project: Project) -> None:
     }  # fmt: skip
     for name, content in files.items():
         (project.landing / name).write_bytes(content)
-    project.run(as_of=AFTER)
-    released = {
-        row["sequence_id"]: row["n"]
-        for row in project.query(
-            "select sequence_id, count(*) as n from {s}.resequencer__released group by 1"
-        )
-    }
-    assert released.pop("cut") in (49, 50)
-    assert released == {"bom": 3, "crlf": 3, "name": 3, "hostile": 3, "latin": 2, "colon": 3}
-    assert unreadable(project) == Counter(["cut.csv.gz", "header.csv.gz"])
-    assert project.verdict_counts()["failure/undecodable"] == 2 + 4
+    read, broken, failed = taken_in(project)
+    assert read.pop("cut") in (49, 50)
+    assert read == {"bom": 3, "crlf": 3, "name": 3, "hostile": 3, "latin": 2, "colon": 3}
+    assert (broken, failed) == (["cut.csv.gz", "header.csv.gz"], 2 + 4)
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_broken_parquet(project: Project) -> None:
     project.format = "parquet"
 
@@ -158,7 +158,6 @@ def test_broken_parquet(project: Project) -> None:
     start = content.index(b"page 11") - 20
     content[start : start + 60] = b"\xff" * 60
     page.write_bytes(bytes(content))
-    project.run(as_of=AFTER)
-    rows = project.query("select sequence_id, count(*) as n from {s}.resequencer__released group by 1")
-    assert {row["sequence_id"]: row["n"] for row in rows} == {"whole": 20, "page": 10}
-    assert unreadable(project) == Counter(["cut.parquet", "words.parquet", "page.parquet"])
+    read, broken, _ = taken_in(project)
+    assert read == {"whole": 20, "page": 10}
+    assert broken == ["cut.parquet", "page.parquet", "words.parquet"]

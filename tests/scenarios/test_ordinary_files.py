@@ -11,8 +11,8 @@ from unittest.mock import patch
 import pandas as pd
 import pytest
 from tests.scenarios.project import ROOT, Project, spark_settings
-from tests.scenarios.scenario import OUTLETS
 from tests.scenarios.scenario_lake import read_views
+from tests.scenarios.tables import OUTLETS
 from tests.scenarios.test_cases import PREFIX, REF, answers, check_answers, check_outlets
 
 from dbt.adapters.sparksession.landing import survey
