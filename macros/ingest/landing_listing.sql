@@ -39,15 +39,20 @@
         end as state
     from (
         select
-            _metadata.file_path as file_path,
-            _metadata.file_size as file_size,
-            unix_micros(_metadata.file_modification_time) as file_modified_us,
-            {{ decoded_path('_metadata.file_path') }} as decoded,
+            *,
+            {{ decoded_path('file_path') }} as decoded,
             regexp_replace(decoded, {{ sql_text(place.folder.pattern) }}, '') as below,
             -- The part of the path that the setting does not name.
             regexp_replace(below, {{ matched }}, '') as unnamed,
             unnamed rlike '^/[^/=_.][^/=]*=[^/]*/' as is_in_partition
-        from {{ landing_relation('binaryFile', dict(landing, path=place.path)) }}
+        from (
+            -- Spark would start a task for every 32 files.
+            select /*+ coalesce(16) */
+                _metadata.file_path as file_path,
+                _metadata.file_size as file_size,
+                unix_micros(_metadata.file_modification_time) as file_modified_us
+            from {{ landing_relation('binaryFile', dict(landing, path=place.path)) }}
+        ) as listed
     ) as found
     {%- if place.is_sink %}
     left join (
