@@ -32,6 +32,7 @@ from dbt.adapters.sparksession.errors import (
 )
 from dbt.adapters.sparksession.session import (
     cancel_statements,
+    end_command,
     end_runs_on_sigterm,
     make_room_for_long_views,
     spark_session,
@@ -200,6 +201,7 @@ class SparksessionConnectionManager(SparkConnectionManager):  # type: ignore[mis
             DbtRuntimeError: the run was interrupted; of anything but its own errors dbt shows a stack trace.
         """
         super().cleanup_all()
+        end_command()
         if isinstance(sys.exception(), KeyboardInterrupt):
             raise interrupted()
 

@@ -47,6 +47,8 @@ _SPREAD = re.compile(r"/\*\+ repartition\(")
 
 _starting = Lock()
 _session: SparkSession | None = None
+# The settings that this dbt command has given to the session.
+_given: Mapping[str, str] | None = None
 _shipped: WeakSet[SparkSession] = WeakSet()
 # Spark's workers fetch from here as long as the session lives.
 _archives: TemporaryDirectory[str] | None = None
@@ -63,9 +65,13 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
     Raises:
         DbtRuntimeError: the lake is in use by another process, or the Spark Connect server cannot be reached.
     """
-    global _session
+    global _session, _given
     with _starting:
         _check_can_start(parameters)
+        # Each model opens a connection, and each setting is a call to Java.
+        if _session is not None and parameters == _given:
+            return _session
+        given = dict(parameters)
         _clear_scratch(parameters)
         if has_workers_here(parameters):
             # Spark would take the first python3 of the PATH for its workers, without this one's packages.
@@ -94,7 +100,14 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
                     # pyspark's own handler speaks to Java amidst what the main thread is saying to it.
                     signal.signal(signal.SIGINT, on_interrupt)
             _session = session
+        _given = given
         return session
+
+
+def end_command() -> None:
+    """Lets the next dbt command of this process give the session its settings again."""
+    global _given
+    _given = None
 
 
 def has_workers_here(parameters: Mapping[str, str]) -> bool:
