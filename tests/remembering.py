@@ -6,11 +6,16 @@ a process of their own run dbt without this.
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
+from unittest.mock import patch
 
 from dbt_common.behavior_flags import BehaviorFlagRendered
 from dbt_common.clients.jinja import MacroFuzzEnvironment
 from dbt_common.dataclass_schema import dbtClassMixin
+from dbt_common.events.base_types import EventLevel
+from dbt_common.events.event_manager import EventManager
 from dbt_common.tests import enable_test_caching
 
 
@@ -40,3 +45,16 @@ def remember_what_texts_give() -> None:
             valid.add(key)
 
     dbtClassMixin.validate = classmethod(validate_once)  # type: ignore[method-assign, assignment]
+
+
+@contextmanager
+def without_debug_events() -> Iterator[None]:
+    """dbt would format some thousand debug lines a run, each with its SQL, and then write none."""
+    fire = EventManager.fire_event
+
+    def fire_others(self: Any, event: Any, level: Any = None, *more: Any, **named: Any) -> None:
+        if (level or event.level_tag()) != EventLevel.DEBUG:
+            fire(self, event, level, *more, **named)
+
+    with patch.object(EventManager, "fire_event", fire_others):
+        yield

@@ -1,4 +1,4 @@
-"""How a run ends that is told to, or whose server, Java or disk goes away: soon, with a message, nothing left."""
+"""How a run ends that is told to, or whose Java goes away: soon, with a message, nothing left."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import pytest
 from tests.scenarios.process import heed_interrupts, left_running
 
 from .small_project import environment, small_project
-from .spark_home import connect_server, spark_settings
+from .spark_home import spark_settings
 
 # Small tasks for many minutes; between two of them Spark ends a job at once.
 ENDLESS = "select count(*) as n from range(0, 200000000000, 1, 10000) where hash(id) = 5"
@@ -86,16 +86,3 @@ def test_a_java_that_is_killed_is_said(tmp_path: Path) -> None:
     )
     os.kill(int(listed.stdout), signal.SIGKILL)
     assert "Spark's Java has ended in the middle of the run" in ended(process)
-
-
-def test_over_connect_a_signal_and_a_dying_server_end_a_run(tmp_path: Path) -> None:
-    with connect_server(tmp_path) as server:
-        project = small_project(tmp_path / "project", {"spark.remote": server.address}, ENDLESS)
-        process = started(project)
-        process.send_signal(signal.SIGTERM)
-        assert "The run was interrupted (Ctrl-C or SIGTERM)" in ended(process)
-        process = started(project)
-        os.killpg(server.group, signal.SIGKILL)
-        output = ended(process)
-        assert f"The Spark Connect server at {server.address} cannot be reached (it went away)" in output
-        assert "run again: nothing is lost" in output

@@ -8,7 +8,7 @@ import json
 import os
 import shutil
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from pathlib import Path
@@ -20,6 +20,7 @@ from dbt.contracts.graph.manifest import Manifest
 from dbt.contracts.graph.nodes import SqlNode
 from pyspark.errors import PySparkRuntimeError
 from pyspark.sql import Row, SparkSession
+from tests.remembering import without_debug_events
 from tests.reporting import count_runs
 from tests.scenarios.manifests import Edit, asked_by_parsing, edited, load, put_into_schema
 from tests.small_tables import tune_for_small_tables
@@ -160,10 +161,11 @@ class Project:
         count_runs(command in ("run", "build"))
         if manifest is not None:
             forget_compiled(manifest)
-        result = dbtRunner(manifest=manifest, callbacks=self.callbacks).invoke(
-            ["--quiet" if self.quiet else "--no-quiet", "--no-write-json", "--log-level-file", "none", command, "--project-dir", str(self.root), "--profiles-dir", str(self.profiles),
-             "--target-path", str(self.landing.parent / "target"), "--vars", json.dumps(dbt_vars), *arguments]
-        )  # fmt: skip
+        with nullcontext() if self.callbacks else without_debug_events():
+            result = dbtRunner(manifest=manifest, callbacks=self.callbacks).invoke(
+                ["--quiet" if self.quiet else "--no-quiet", "--no-write-json", "--log-level-file", "none", command, "--project-dir", str(self.root), "--profiles-dir", str(self.profiles),
+                 "--target-path", str(self.landing.parent / "target"), "--vars", json.dumps(dbt_vars), *arguments]
+            )  # fmt: skip
         tune_for_small_tables()
         return result
 

@@ -47,7 +47,14 @@ def test_a_cluster_gives_what_an_embedded_spark_gives_though_a_worker_is_killed(
             RESEQUENCER_TARGET="cluster", RESEQUENCER_SPARK_MASTER=cluster.address, SPARK_LOCAL_IP="127.0.0.1",
             RESEQUENCER_EXECUTOR_MEMORY="1g", RESEQUENCER_JAVA_OPTIONS=f"{SHORT_LIFE} {FEW_ROWS}",
         )  # fmt: skip
-        run = lake.start("--exclude", *project.leaves_out, advice=True, python_models=True, **settings)
+        run = lake.start(
+            "--select",
+            "+resequencer__ledger",
+            "+py_resequencer__lateness",
+            advice=True,
+            python_models=True,
+            **settings,
+        )
         # What several steps of the ledger read has been written, and they read it.
         kept = tmp_path / "lake" / "scratch" / "checkpoints"
         wait_until(

@@ -6,13 +6,13 @@ import csv
 import io
 import json
 from collections import Counter
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 from pyspark.sql import SparkSession
+from tests.scenarios.manifests import Edit
 from tests.scenarios.project import Project, copy_of_project, failure_text
 
 from dbt.adapters.sparksession.session import compute_once, forget
@@ -31,30 +31,38 @@ select
     cast(null as {{{{ row_type('claim') }}}}) as claim
 from ({routed})
 """
-BATCH = """{{% macro current_batch() -%}}
-    {{%- do return(fromjson('{batch}')) -%}}
-{{%- endmacro %}}
-{{% macro make_ledger() -%}}
-    {{%- do run_query('create schema if not exists ' ~ target.schema) -%}}
-    {{%- do run_query('create or replace table ' ~ target.schema ~ '.resequencer__ledger using delta as ' ~ previous_ledger()) -%}}
-{{%- endmacro %}}
-{{% macro previous_ledger() -%}}
-    {previous}
-{{%- endmacro %}}
+BATCH = "{{% macro current_batch() -%}}{{%- do return(fromjson('{batch}')) -%}}{{%- endmacro %}}"
+PREVIOUS = "{{% macro previous_ledger() -%}}\n{previous}\n{{%- endmacro %}}"
+MAKE_LEDGER = """{% macro make_ledger() -%}
+    {%- do run_query('create schema if not exists ' ~ target.schema) -%}
+    {%- do run_query('create or replace table ' ~ target.schema ~ '.resequencer__ledger using delta as ' ~ previous_ledger()) -%}
+{%- endmacro %}
 """
 NO_LEDGER = "select {{ ledger_row({}) }} where false"
 
 
-def changed_copy(root: Path, example: dict[str, Any]) -> Path:
-    """The project, but for what is given: the routed messages, and what the run is about."""
-    copy_of_project(root)
-    routing = root / "models/routing"
-    for tests in routing.glob("int_resequencer__routed*.yml"):
+def given_by(example: dict[str, Any]) -> dict[str, str]:
+    """The files of the project that an example replaces: the routed messages, and what the run is about."""
+    batch, previous = json.dumps(example["batch"]), example.get("this", NO_LEDGER)
+    return {
+        "models/routing/int_resequencer__routed.sql": ROUTED.format(routed=example["routed"]),
+        "macros/batch/current_batch.sql": BATCH.format(batch=batch),
+        "macros/batch/previous_ledger.sql": PREVIOUS.format(previous=previous),
+    }
+
+
+FIRST = given_by(next(iter(EXAMPLES.values())))
+
+
+@pytest.fixture(scope="module")
+def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A copy of the project with the first example's files. The others edit its manifest, which saves a parse each."""
+    root = copy_of_project(tmp_path_factory.mktemp("examples"))
+    for tests in (root / "models/routing").glob("int_resequencer__routed*.yml"):
         tests.unlink()
-    (routing / "int_resequencer__routed.sql").write_text(ROUTED.format(routed=example["routed"]))
-    (root / "macros/batch/current_batch.sql").write_text(
-        BATCH.format(batch=json.dumps(example["batch"]), previous=example.get("this", NO_LEDGER))
-    )
+    for path, text in FIRST.items():
+        (root / path).write_text(text)
+    (root / "macros/batch/make_ledger.sql").write_text(MAKE_LEDGER)
     return root
 
 
@@ -106,13 +114,12 @@ def texts(session: SparkSession, columns: list[str], query: str) -> Counter[str]
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
-def test_a_ledger_is_as_its_example_says(
-    new_project: Callable[[], Project], tmp_path: Path, name: str
-) -> None:
+def test_a_ledger_is_as_its_example_says(project: Project, root: Path, name: str) -> None:
     example = EXAMPLES[name]
-    project = new_project()
-    project.root = changed_copy(tmp_path / "example", example)
-    project.stands = True
+    project.root, project.stands = root, True
+    project.edits = [
+        Edit(path, FIRST[path].strip(), text.strip()) for path, text in given_by(example).items()
+    ]
     project.variables |= example["settings"]
     made = project.invoke("run-operation", "make_ledger")
     assert made.success, failure_text(made)

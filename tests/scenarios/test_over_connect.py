@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
+import signal
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.adapter.spark_home import connect_server
+from tests.adapter.small_project import small_project
+from tests.adapter.spark_home import Server, connect_server
+from tests.adapter.test_endings import ENDLESS, ended, started
 from tests.oracle.examples import TIMES
 from tests.scenarios.hostile import landing
 from tests.scenarios.process import ProcessProject
@@ -23,10 +27,15 @@ AFTER = "2100-01-01T00:00:00Z"
 
 
 @pytest.fixture(scope="module")
-def remote(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     """A server with a lake of its own, in another time zone than the tests."""
-    with connect_server(tmp_path_factory.mktemp("server"), TZ="America/New_York") as server:
-        yield server.address
+    with connect_server(tmp_path_factory.mktemp("server"), TZ="America/New_York") as running:
+        yield running
+
+
+@pytest.fixture
+def remote(server: Server) -> str:
+    return server.address
 
 
 def contents(project: Project) -> dict[str, list[str]]:
@@ -103,3 +112,16 @@ def test_two_runs_at_once(remote: str, new_project: Callable[[], Project]) -> No
                 assert "run again" in output
             assert "Traceback" not in output, output
     assert both.contents() == contents(alone)
+
+
+def test_a_signal_and_a_dying_server_end_a_run(server: Server, tmp_path: Path) -> None:
+    """It kills the server, so it is the last test of this file."""
+    project = small_project(tmp_path / "project", {"spark.remote": server.address}, ENDLESS)
+    process = started(project)
+    process.send_signal(signal.SIGTERM)
+    assert "The run was interrupted (Ctrl-C or SIGTERM)" in ended(process)
+    process = started(project)
+    os.killpg(server.group, signal.SIGKILL)
+    output = ended(process)
+    assert f"The Spark Connect server at {server.address} cannot be reached (it went away)" in output
+    assert "run again: nothing is lost" in output
