@@ -33,17 +33,9 @@ models:
     counter: {+docs: *input}
     batch: {+tags: [batch], +docs: &decision {node_color: "#7d8796"}}
     ordering: {+tags: [ordering], +docs: *decision}
-    release: {+tags: [release], +docs: *decision}
+    features: {+tags: [features], +docs: *decision}
     ledger: {+tags: [ledger], +docs: *decision, resequencer__ledger: {+docs: &state {node_color: "#d8402f"}}}
-    delivery:
-      +tags: [delivery]
-      # Its steps decide; what is read of the ledger are outlets.
-      +docs: *decision
-      resequencer__delivery: {+docs: &outlet {node_color: "#3c9d5b"}}
-      resequencer__delivery_attempts: {+docs: *outlet}
-      resequencer__dead_letter: {+docs: *outlet}
-      resequencer__actions_applied: {+docs: *outlet}
-      resequencer__rejected_inputs: {+docs: *outlet}
+    delivery: {+tags: [delivery], +docs: &outlet {node_color: "#3c9d5b"}}
     outlets: {+tags: [outlets], +docs: *outlet}
     processors: {+docs: *outlet}
     sequences: {+docs: &sequences {node_color: "#bf8a12"}}

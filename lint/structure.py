@@ -23,7 +23,7 @@ from jinja2 import nodes
 ROOT = Path(__file__).resolve().parents[1]
 
 # The folders of the steps between routed records and the ledger's commit.
-STEPS = {"batch", "ordering", "release", "ledger", "delivery"}
+STEPS = {"batch", "ordering", "ledger", "features"}
 LEDGER = "resequencer__ledger"
 # Models whose names begin so are there for everybody.
 FOR_EVERYBODY = "resequencer__"

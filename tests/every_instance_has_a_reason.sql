@@ -7,7 +7,7 @@ with alive as (
     -- Of ordered subscriptions an instance is an open sequence of the ledger, which is reason enough.
     select instances.*
     from {{ ref('resequencer__instances') }} as instances
-    left anti join {{ ref('int_resequencer__ordered_instances') }} as ordered on instances.instance_uid = ordered.instance_uid
+    left anti join {{ ref('int_resequencer__box_ordered_instances') }} as ordered on instances.instance_uid = ordered.instance_uid
 
 ),
 

@@ -9,7 +9,7 @@ with ledger as (
 
 entries as (
 
-    select * from {{ ref('int_resequencer__entered') }}
+    select * from {{ ref('int_resequencer__box_ordered_arrivals') }}
 
 ),
 

@@ -56,7 +56,7 @@ macros:
         description: "Name of the delivery (row input)."
   - name: first_end
     docs: {show: false}
-    description: "The first of what ends an epoch before its last number is settled, as SQL: struct(moment, release_position, ended_by), or null. Expects the columns of int_resequencer__ends."
+    description: "The first of what ends an epoch before its last number is settled, as SQL: struct(moment, release_position, ended_by), or null. Expects the columns of int_resequencer__sequence_ends."
     arguments:
       - name: epoch
         type: string

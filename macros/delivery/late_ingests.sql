@@ -1,6 +1,6 @@
 {% macro late_ingests(batch) -%}
     {#-
-        A query with one row per clock of an earlier run (clock_us). Messages whose `came_at.ingest` is at least from_ingest were taken
+        A query with one row per clock of an earlier run (clock_us). Messages whose `arrival_moment.ingest` is at least from_ingest were taken
         in after that run. A rebuild needs this to know which of the messages at that time the run could not see.
     -#}
     select

@@ -13,7 +13,7 @@ macros:
         description: "The macro that asks; it has no arguments."
   - name: box_input_fault
     docs: {show: false}
-    description: "What is wrong with a delivery or an action of the MessageBox in itself, as SQL over the columns of int_resequencer__box_inputs: struct(reason, detail), null where nothing is."
+    description: "What is wrong with a delivery or an action of the MessageBox in itself, as SQL over the columns of int_resequencer__box_outcomes_and_actions: struct(reason, detail), null where nothing is."
   - name: box_struct
     docs: {show: false}
     description: "A row of the MessageBox as a struct, SQL."
@@ -57,7 +57,7 @@ macros:
       it was done. is_new: whether it was made by the batch. routed_with: how many subscriptions matched the message.
 
       event: what happens to a component. what: message, delivered, failed, start or unenlist (of its subscription), or the action of an
-      instance. mode: how a message goes to its subscription: plain, line, listen or ordered (int_resequencer__matches). is_stopped, is_once,
+      instance. mode: how a message goes to its subscription: plain, line, listen or ordered (int_resequencer__box_match_pairs). is_stopped, is_once,
       is_acknowledged: of the subscription at that place. is_resumable: of suspend. said_by: the action, delivery (an outcome) or settings. input_intake, input_place: the
       delivery or action; null of all else.
 
@@ -234,7 +234,7 @@ macros:
         description: "Name of the relation that has the events: component, event."
       - name: carried
         type: string
-        description: "Name of the relation that has what the batch before left of components, as int_resequencer__box_carried."
+        description: "Name of the relation that has what the batch before left of components, as int_resequencer__box_carried_forward."
   - name: lookup_text
     docs: {show: false}
     description: "A value as messages look it up, as SQL: two values of a type are equal where these texts are."
@@ -459,7 +459,7 @@ macros:
     description: "After a run that knows messages by their ids (resequencer__message_identity): warns of ids that several messages have, of which one is new."
   - name: within_wave
     docs: {show: false}
-    description: "Whether an event happens in the batch, as SQL beside int_resequencer__wave (wave)."
+    description: "Whether an event happens in the batch, as SQL beside int_resequencer__box_batch (wave)."
     arguments:
       - name: at
         type: string

@@ -5,7 +5,7 @@
         null, since the other subscriptions decide. For `dbt show --inline`.
     -#}
     {%- set filters = filters_in_use() -%}
-    {%- set publications, newest = ref('int_resequencer__publications'), ref('int_resequencer__newest_versions') %}
+    {%- set publications, newest = ref('int_resequencer__publications'), ref('int_resequencer__box_latest_subscriptions') %}
 select
     messages.message_id,
     asked.subscription,

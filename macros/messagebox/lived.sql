@@ -1,6 +1,6 @@
 {% macro lived(events, carried) -%}
     {#-
-        The lives of components through a batch: `events` (component, event) upon what is `carried` of them (int_resequencer__box_carried). One
+        The lives of components through a batch: `events` (component, event) upon what is `carried` of them (int_resequencer__box_carried_forward). One
         row is a component that something happens to. `followers`: the messages of a convoy at the end, but for the first of these.
     -#}
     select

@@ -1,9 +1,9 @@
 version: 2
 
 macros:
-  - name: kernels
+  - name: algorithms
     docs: {show: false}
-    description: "The kernels that the rulesets need, of contiguous, linked, sorted and sessions. Entries that are not ordered go through the first."
+    description: "The algorithms that the rulesets need, of contiguous, linked, sorted and sessions. Entries that are not ordered go through the first."
   - name: less_the_covered
     docs: {show: false}
     description: "Skipped ranges less some numbers, as SQL."
@@ -32,7 +32,7 @@ macros:
         description: "SQL of the last number."
   - name: with_finding
     docs: {show: false}
-    description: "In the fold of int_resequencer__linked, its findings and one more, as SQL."
+    description: "In the fold of int_resequencer__links_folded, its findings and one more, as SQL."
     arguments:
       - name: findings
         type: string
@@ -40,7 +40,7 @@ macros:
       - name: message
         type: string
         description: "SQL of the message (row linked_message)."
-      - name: ready_at
+      - name: ready_moment
         type: string
         description: "SQL of the moment at which it is ready; null: it is not."
       - name: reason
@@ -57,18 +57,18 @@ macros:
     description: "What stands in place of a step that no ruleset asks for: a relation of sequences without a row, as SQL."
   - name: accepted
     docs: {show: false}
-    description: "In the fold of int_resequencer__restarts, the state once the subject has come in its epoch, as SQL."
+    description: "In the fold of int_resequencer__restarts_folded, the state once the subject has come in its epoch, as SQL."
     arguments:
       - name: fields
         type: any
         description: "The fields of the row comparison, in order."
   - name: as_held
     docs: {show: false}
-    description: "For the fold of int_resequencer__restarts, a message or a filled number as it waits (row held), as SQL."
+    description: "For the fold of int_resequencer__restarts_folded, a message or a filled number as it waits (row held), as SQL."
     arguments:
       - name: of
         type: string
-        description: "What has its width, previous, bakes_us and body_hash, with its point; empty: the row at hand."
+        description: "What has its width, previous, deadline_us and body_hash, with its point; empty: the row at hand."
       - name: number
         type: string
         description: "SQL of its position; of a counter that wraps the extended one."
@@ -84,14 +84,14 @@ macros:
         description: "SQL of when the silence began."
   - name: without_the_dropped
     docs: {show: false}
-    description: "In the fold of int_resequencer__restarts, the state once a drop has taken what waits, as SQL."
+    description: "In the fold of int_resequencer__restarts_folded, the state once a drop has taken what waits, as SQL."
     arguments:
       - name: fields
         type: any
         description: "The fields of the row comparison, in order."
   - name: begun_epoch
     docs: {show: false}
-    description: "In the fold of int_resequencer__restarts, the state as the subject opens an epoch, as SQL."
+    description: "In the fold of int_resequencer__restarts_folded, the state as the subject opens an epoch, as SQL."
     arguments:
       - name: fields
         type: any
@@ -99,7 +99,7 @@ macros:
       - name: event_fields
         type: any
         description: "The fields of the row event, in order."
-  - name: came_as
+  - name: original_arrival
     docs: {show: false}
     description: "The moment at which an entry arrived, as SQL: its identity from run to run, where it may count as having come later (restart)."
     arguments:
@@ -108,14 +108,14 @@ macros:
         description: "The relation it is taken of, with its point; none: of the only one."
   - name: candidate_as_subject
     docs: {show: false}
-    description: "In the fold of int_resequencer__restarts, the candidate as it waits no longer (row event), as SQL."
+    description: "In the fold of int_resequencer__restarts_folded, the candidate as it waits no longer (row event), as SQL."
     arguments:
       - name: event_fields
         type: any
         description: "The fields of the row event, in order."
   - name: completes_us
     docs: {show: false}
-    description: "In the fold of int_resequencer__restarts, when the last number of the epoch will be ready by bake times alone, in microseconds since 1970, as SQL."
+    description: "In the fold of int_resequencer__restarts_folded, when the last number of the epoch will be ready by bake times alone, in microseconds since 1970, as SQL."
   - name: extended_number
     docs: {show: false}
     description: "Where a counter that wraps has got to, counted round from another position, as SQL."
@@ -141,7 +141,7 @@ macros:
         description: "SQL of the distance in numbers. Null: it is not."
   - name: opened_by
     docs: {show: false}
-    description: "In the fold of int_resequencer__restarts, what the subject opens an epoch by: reset, restart, behind, reopen, candidate, or null, as SQL."
+    description: "In the fold of int_resequencer__restarts_folded, what the subject opens an epoch by: reset, restart, behind, reopen, candidate, or null, as SQL."
   - name: _fills
     docs: {show: false}
     description: "Whether operators or senders say of numbers that they will not arrive; in the ledger, whether they do in this batch."
@@ -150,7 +150,7 @@ macros:
     description: "Whether sequences may begin again, by themselves or because an operator resets them."
   - name: waiting_with
     docs: {show: false}
-    description: "What waits after an event, as SQL within the fold of int_resequencer__thrown_out (an array of the row waiting): in the order of its numbers, up to the last one."
+    description: "What waits after an event, as SQL within the fold of int_resequencer__drops_folded (an array of the row waiting): in the order of its numbers, up to the last one."
     arguments:
       - name: last_known
         type: string

@@ -1,6 +1,6 @@
 {% macro accepted(fields) -%}
     {#-
-        In the fold of int_resequencer__restarts, the state once the subject has come in its epoch: held unless that refuses it, which last number
+        In the fold of int_resequencer__restarts_folded, the state once the subject has come in its epoch: held unless that refuses it, which last number
         counts, what later numbers are compared with, and what is to be said of the message itself.
     -#}
     {%- set last_now = 'coalesce(state.last_position, case when state.ended_us is null and not state.subject.is_refused then state.subject.announced end)' -%}
@@ -30,7 +30,7 @@
         placed="case
             when state.subject.action = 'message' and (rules.wrap_at is not null or state.subject.is_too_far or state.subject.judged_as is not null)
                 then array_append(state.placed, struct(
-                    state.subject.came_at as came_at, state.subject.stands_at as moved_to, state.subject.number as number,
+                    state.subject.arrival_moment as arrival_moment, state.subject.stands_at as moved_to, state.subject.number as number,
                     case when state.subject.is_too_far then 'too_far_ahead' end as rejected_as
                 ))
             else state.placed

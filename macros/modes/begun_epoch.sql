@@ -1,6 +1,6 @@
 {% macro begun_epoch(fields, event_fields) -%}
     {#-
-        In the fold of int_resequencer__restarts, the state as the subject opens an epoch: what that expects first, and with start: auto that
+        In the fold of int_resequencer__restarts_folded, the state as the subject opens an epoch: what that expects first, and with start: auto that
         all below the number which a restart opened it with counts as passed over.
     -#}
     {{- row_with('state', fields,

@@ -3,8 +3,8 @@
 with final as (
 
     select
-        cast(null as bigint) as sequence_key,
-        cast(null as string) as group_key
+        cast(null as bigint) as sequence_hash,
+        cast(null as string) as sequence_id
     where false
 
 )

@@ -1,6 +1,6 @@
 {% macro opened_by() -%}
     {#-
-        In the fold of int_resequencer__restarts, what the subject opens an epoch by: reset; restart, or behind an end that has come before;
+        In the fold of int_resequencer__restarts_folded, what the subject opens an epoch by: reset; restart, or behind an end that has come before;
         reopen; candidate: it may, once it is confirmed. Null: it opens none. What no epoch would take (above the last number that it
         announces, or announcing two) opens none. The candidate of an earlier run stays one, whatever has been dropped or filled since.
     -#}

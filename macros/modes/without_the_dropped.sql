@@ -1,6 +1,6 @@
 {% macro without_the_dropped(fields) -%}
     {#-
-        In the fold of int_resequencer__restarts, the state once the subject, a drop, has taken what waits. Where that was the highest, later
+        In the fold of int_resequencer__restarts_folded, the state once the subject, a drop, has taken what waits. Where that was the highest, later
         numbers are compared with the next below it that waits, or has had its turn. Of a counter that only wraps the newest stays.
     -#}
     {%- set waits = 'coalesce(waiting.position > state.threshold, true)' -%}

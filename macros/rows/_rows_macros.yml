@@ -1,9 +1,9 @@
 version: 2
 
 macros:
-  - name: aside_with
+  - name: extras_with
     docs: {show: false}
-    description: "What an entry brings along, as SQL: all its fields, of which those that are given by name change. aside_with(ends_at='null')."
+    description: "What an entry brings along, as SQL: all its fields, of which those that are given by name change. extras_with(ends_at='null')."
   - name: capped
     docs: {show: false}
     description: "A number, or the most that it may be, as SQL. Null stays null."
@@ -16,18 +16,18 @@ macros:
         description: "SQL of the most that it may be. Null: any."
   - name: event
     docs: {show: false}
-    description: "One event that the fold in int_resequencer__restarts reads (row event), as SQL."
+    description: "One event that the fold in int_resequencer__restarts_folded reads (row event), as SQL."
     arguments:
-      - name: came_at
+      - name: arrival_moment
         type: string
         description: "SQL of the moment at which it counts."
       - name: action
         type: string
-        description: "SQL of what it is: message, fill, drop, terminate, close, reset or clock; or asked, failing or settled (int_resequencer__noted)."
+        description: "SQL of what it is: message, fill, drop, terminate, close, reset or clock; or asked, failing or settled (int_resequencer__activity_events)."
       - name: position
         type: string
         description: "SQL of its position, or of its counter where that wraps."
-      - name: bakes_us
+      - name: deadline_us
         type: string
         description: "SQL of when it has baked."
       - name: is_last
@@ -149,10 +149,10 @@ macros:
       compared with; arrived_us: when a message arrived last; restarted_us: when its sender has begun again; bypassed_in_a_row: how many
       arrivals up to the last have been bypassed. given_up_to: the highest number that was held as it ended, and did not leave.
 
-      aside: what an entry brings along that a new message does not have. filled_by, was_met: of a number that will not come, skip or
-      gap_fill, and whether it came all the same. ready_at, release_position: of a message that was ready in an earlier run.
+      extras: what an entry brings along that a new message does not have. filled_by, was_met: of a number that will not come, skip or
+      gap_fill, and whether it came all the same. ready_moment, release_position: of a message that was ready in an earlier run.
       session_end_us: of a message held in a session, or waiting to be confirmed. baking_since_us: since when its number bakes, where it
-      took the place of another. removed_at: when it was dropped, or when another took its place that was dropped later. came_as: of a
+      took the place of another. removed_at: when it was dropped, or when another took its place that was dropped later. original_arrival: of a
       message that counts as having come later (restart), the moment at which it arrived. compared_with: the highest position of its epoch
       after this batch, as the fold of restarts has found it. is_first_of_id: its id has not come for unique_ids. is_candidate: an earlier run left it waiting to be confirmed. ends_at: when its epoch ends because its sender begins again; closes_at:
       likewise, of what leaves then at the latest. resumes_at: of what bakes as a suspension ends, when that does.
@@ -162,7 +162,7 @@ macros:
       the one that waits above it. resumed: when a suspension ended, from where on the sequence had waited, and since when. reached: how far
       the threshold has come in that fold, and the gap that stops it there.
 
-      event: what the fold in int_resequencer__restarts reads: a message, a number that is filled, what an operator does, an outcome, the clock. Of what
+      event: what the fold in int_resequencer__restarts_folded reads: a message, a number that is filled, what an operator does, an outcome, the clock. Of what
       the fold finds out: stands_at: when it counts; judged_as: refuted or opens of a candidate, confirmed of what is of the epoch that has
       just begun; opens: by what it opens an epoch.
 
@@ -174,7 +174,7 @@ macros:
       follows_from is ready (null: at once). body_hash, came_us: null of a filled number.
 
       link: of a message that says what it follows (span_to, previous): which of the two (linked_by); the first number that it covers; the number
-      up to which all has to have left or been given up (needs); and of what the fold in int_resequencer__linked finds out why it is bypassed
+      up to which all has to have left or been given up (needs); and of what the fold in int_resequencer__links_folded finds out why it is bypassed
       (reason), how many numbers it settles, how many it covers that nothing below it does, and beside the anchor the ranges given up (ranges).
 
       linked: how a sequence stands in that fold. threshold, threshold_us: the highest number that is ready, and since when. follows_to: up to where
@@ -217,7 +217,7 @@ macros:
         description: "Whether runs are of routed messages."
   - name: row_of
     docs: {show: false}
-    description: "A new row of a type, as SQL: the fields that are given by name, null elsewhere. row_of('aside', filled_by='filled_by')."
+    description: "A new row of a type, as SQL: the fields that are given by name, null elsewhere. row_of('extras', filled_by='filled_by')."
     arguments:
       - name: row
         type: string

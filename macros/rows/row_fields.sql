@@ -14,14 +14,14 @@
 
         'key_part': {'double': 'double', 'decimal': 'decimal(38, 18)', 'string': 'string'},
         'key_value': {'first': '{key_part}', 'second': '{key_part}'},
-        'removed': {'came_at': '{moment}', 'reason': 'string', 'removed_at': '{moment}'},
+        'removed': {'arrival_moment': '{moment}', 'reason': 'string', 'removed_at': '{moment}'},
         'waiting': {
-            'position': 'bigint', 'came_at': '{moment}', 'bakes_us': 'bigint', 'dedupe_id': 'string', 'body_hash': 'bigint', 'is_fill': 'boolean',
+            'position': 'bigint', 'arrival_moment': '{moment}', 'deadline_us': 'bigint', 'dedupe_id': 'string', 'body_hash': 'bigint', 'is_fill': 'boolean',
             'others': 'array<{removed}>',
         },
         'suspension': {'from_position': 'bigint', 'below_position': 'bigint'},
-        'resumed': {'came_at': '{moment}', 'from_position': 'bigint', 'since_us': 'bigint'}, 'reached': {'threshold': 'bigint', 'suspension': '{suspension}'},
-        'linked_message': {'first': 'bigint', 'came_at': '{moment}', 'position': 'bigint', 'needs': 'bigint', 'bakes_us': 'bigint', 'body_hash': 'bigint'},
+        'resumed': {'arrival_moment': '{moment}', 'from_position': 'bigint', 'since_us': 'bigint'}, 'reached': {'threshold': 'bigint', 'suspension': '{suspension}'},
+        'linked_message': {'first': 'bigint', 'arrival_moment': '{moment}', 'position': 'bigint', 'needs': 'bigint', 'deadline_us': 'bigint', 'body_hash': 'bigint'},
         'claim': {'id': 'string', 'is_claim': 'boolean'},
         'skipped_range': {'range_start': 'bigint', 'range_end': 'bigint', 'state': 'string', 'detected_us': 'bigint', 'blocking_us': 'bigint'},
         'input': {
@@ -80,28 +80,28 @@
             'linked_by': 'string', 'first': 'bigint', 'needs': 'bigint', 'reason': 'string', 'settles': 'bigint', 'covers': 'bigint', 'was_held': 'boolean',
             'ranges': 'array<{skipped_range}>',
         },
-        'finding': {'came_at': '{moment}', 'ready_at': '{moment}', 'reason': 'string', 'settles': 'bigint', 'was_held': 'boolean'},
+        'finding': {'arrival_moment': '{moment}', 'ready_moment': '{moment}', 'reason': 'string', 'settles': 'bigint', 'was_held': 'boolean'},
         'linked': {
             'threshold': 'bigint', 'threshold_us': 'bigint', 'follows_to': 'bigint', 'held': 'array<{linked_message}>', 'ranges': 'array<{skipped_range}>',
             'findings': 'array<{finding}>', 'by_clock': 'array<{skipped_range}>',
         },
-        'aside': {
+        'extras': {
             'state': '{sequence_state}', 'skipped': '{skipped_range}', 'last_key_value': '{key_value}', 'claim': '{claim}', 'filled_by': 'string',
-            'was_met': 'boolean', 'ready_at': '{moment}', 'release_position': 'bigint', 'session_end_us': 'bigint',
-            'baking_since_us': 'bigint', 'removed_at': '{moment}', 'came_as': '{moment}',
+            'was_met': 'boolean', 'ready_moment': '{moment}', 'release_position': 'bigint', 'session_end_us': 'bigint',
+            'baking_since_us': 'bigint', 'removed_at': '{moment}', 'original_arrival': '{moment}',
             'compared_with': 'struct<position: bigint>', 'is_first_of_id': 'boolean', 'is_candidate': 'boolean', 'closes_at': '{moment}', 'resumes_at': '{moment}', 'ends_at': '{moment}', 'link': '{link}',
         },
 
         'event': {
-            'came_at': '{moment}', 'action': 'string', 'position': 'bigint', 'bakes_us': 'bigint', 'is_last': 'boolean', 'total': 'bigint',
+            'arrival_moment': '{moment}', 'action': 'string', 'position': 'bigint', 'deadline_us': 'bigint', 'is_last': 'boolean', 'total': 'bigint',
             'body_hash': 'bigint', 'to_position': 'bigint', 'width': 'bigint', 'previous': 'bigint', 'of_message': 'string',
             'stands_at': '{moment}', 'judged_as': 'string', 'number': 'bigint', 'announced': 'bigint', 'is_refused': 'boolean', 'is_too_far': 'boolean', 'opens': 'string',
         },
-        'held': {'position': 'bigint', 'first': 'bigint', 'follows_from': 'bigint', 'bakes_us': 'bigint', 'body_hash': 'bigint', 'came_us': 'bigint'},
+        'held': {'position': 'bigint', 'first': 'bigint', 'follows_from': 'bigint', 'deadline_us': 'bigint', 'body_hash': 'bigint', 'came_us': 'bigint'},
         'comparison': {
             'threshold': 'bigint', 'last_position': 'bigint', 'held': 'array<{held}>',
             'openings': 'array<struct<opened_at: {moment}, begins_at: bigint, opened_by: string>>',
-            'placed': 'array<struct<came_at: {moment}, moved_to: {moment}, number: bigint, rejected_as: string>>',
+            'placed': 'array<struct<arrival_moment: {moment}, moved_to: {moment}, number: bigint, rejected_as: string>>',
             'begins_at': 'bigint', 'reference': 'bigint', 'ended_us': 'bigint', 'has_begun': 'boolean', 'last_us': 'bigint', 'arrived_us': 'bigint',
             'came': 'array<bigint>', 'came_up_to': 'bigint', 'missing': 'array<struct<range_start: bigint, range_end: bigint>>',
             'candidate': '{event}', 'subject': '{event}', 'stops_us': 'bigint', 'failing': 'array<string>',

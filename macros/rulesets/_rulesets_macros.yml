@@ -109,9 +109,9 @@ macros:
   - name: is_acknowledged_on_hold
     docs: {show: false}
     description: "SQL condition: the message's ruleset allows its source to forget it as soon as it is held."
-  - name: kernel_of
+  - name: algorithm_of
     docs: {show: false}
-    description: "The kernel that says when the messages of an order group are ready."
+    description: "The algorithm that says when the messages of an order group are ready."
     arguments:
       - name: group
         type: dict[string, any]

@@ -5,7 +5,7 @@
     {%- elif ruleset.key_type in ['sequence', 'long'] -%}
         {{ as_integer(text) }}
     {%- elif ruleset.key_type == 'arrival' -%}
-        {#- It is numbered once its place among the others is known (int_resequencer__numbered). -#}
+        {#- It is numbered once its place among the others is known (int_resequencer__arrivals_numbered). -#}
         cast(0 as bigint)
     {%- else -%}
         cast(null as bigint)

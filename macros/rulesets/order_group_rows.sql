@@ -29,7 +29,7 @@
         {%- set values = dict(
             group,
             order_group=name,
-            kernel=kernel_of(group),
+            algorithm=algorithm_of(group),
             alarms=group.alarm_us is not none,
             is_sequence=group.mode == 'sequence',
             is_unique=group.key_type == 'sequence',

@@ -1,6 +1,6 @@
 {% macro order_group_types(groups) -%}
     {#- The fields of order_group_rows with their SQL types. -#}
-    {%- set types = dict.fromkeys(['order_group', 'kernel', 'on_overflow', 'on_failure', 'linked_by'], 'string') -%}
+    {%- set types = dict.fromkeys(['order_group', 'algorithm', 'on_overflow', 'on_failure', 'linked_by'], 'string') -%}
     {%- do types.update(dict.fromkeys([
         'is_ranked', 'alarms', 'is_sequence', 'is_unique', 'is_session', 'is_tumbling', 'is_descending', 'holds_whole',
         'releases_repeats', 'replaces', 'reopens', 'follows', 'counts_arrivals', 'delivers', 'is_reported', 'is_acknowledged',

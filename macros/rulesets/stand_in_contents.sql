@@ -1,7 +1,7 @@
 {% macro stand_in_contents(field) -%}
     {#-
         What a stand-in has as its `body` or `properties`, as its ruleset says (stand_in): arms of a case over row_kind, message.ruleset,
-        group_key and stood_in_number; nothing where no ruleset says anything.
+        sequence_id and stood_in_number; nothing where no ruleset says anything.
     -#}
     {%- set arms = [] -%}
     {%- for ruleset in settings().rulesets if ruleset.stand_in[field] is not none -%}
@@ -10,7 +10,7 @@
         {%- for name, text in given.items() -%}
             {%- if field == 'properties' -%}{%- do texts.append(sql_text(name)) -%}{%- endif -%}
             {%- do texts.append(
-                "replace(replace(" ~ sql_text(text) ~ ", '##sequence_number##', cast(stood_in_number as string)), '##sequence_id##', group_key)"
+                "replace(replace(" ~ sql_text(text) ~ ", '##sequence_number##', cast(stood_in_number as string)), '##sequence_id##', sequence_id)"
             ) -%}
         {%- endfor -%}
         {%- do arms.append(

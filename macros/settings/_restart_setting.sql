@@ -7,7 +7,7 @@
           max_gap         how far ahead of the highest a number may lie; none: any
           reopen_after_us   for so long after an end repeats of its numbers open no epoch
           unique_us       for so long the same message_id is a repeat
-          follows         whether the messages of a sequence are read one after the other for that (int_resequencer__restarts)
+          follows         whether the messages of a sequence are read one after the other for that (int_resequencer__restarts_folded)
         counter_count: how many numbers a counter that wraps has; none: it does not.
     -#}
     {%- set fields = {
@@ -120,7 +120,7 @@
     {%- endif -%}
     {%- set is_compared = fields.restarts or fields.max_gap is not none or fields.reopen_after_us is not none -%}
     {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none or entry.get('start_after') is not none -%}
-    {#- With span_to and previous no action ends an epoch (int_resequencer__ends_and_resets). -#}
+    {#- With span_to and previous no action ends an epoch (int_resequencer__close_and_reset_actions). -#}
     {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
     {%- if counter_count is not none and reopens and goes_by_itself -%}
         {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}

@@ -84,7 +84,7 @@ models:
         description: 'Whether the session is a stretch of time of fixed length.'
       - name: is_unique
         description: 'Whether a number is one message''s.'
-      - name: kernel
+      - name: algorithm
         description: 'Which formula says when a message is ready: contiguous, sorted, sessions or linked.'
       - name: max_attempts
         description: 'How often a message is handed on in all before on_failure counts; null: it counts at once.'

@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral') }}
 
--- depends_on: {{ ref('int_resequencer__batch') }}
+-- depends_on: {{ ref('int_resequencer__current_batch') }}
 {#- With `bake_time: auto` the batch says which bake times are in force. -#}
 {% do current_batch() %}
 with order_groups as (

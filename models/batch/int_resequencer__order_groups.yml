@@ -8,7 +8,7 @@ models:
     columns:
       - name: order_group
         description: Its name.
-      - name: kernel
+      - name: algorithm
         description: "Which step says when its messages are ready: contiguous (numbers without gaps), sorted (only the order is known) or sessions."
       - name: is_sequence
         description: Whether its numbers have no gaps.
@@ -96,16 +96,16 @@ unit_tests:
           - {name: reads, order_group: readings, type: claim, key_type: long, bake_time: 10s, heartbeat: 1s, time_to_live: 3s}
           - {name: words, key_type: string}
           - {name: visits, key_type: long, session_timeout: 1s, session_window: tumbling}
-          - {name: aside, outlink: bypass}
+          - {name: extras, outlink: bypass}
     given:
-      - input: ref('int_resequencer__batch')
+      - input: ref('int_resequencer__current_batch')
         format: sql
         rows: |
           select 1L as number
     expect:
       format: csv
       rows: |
-        order_group,kernel,is_unique,is_ranked,is_descending,is_tumbling,start_number,start_position,step,bake_us,session_us,heartbeat_us,ttl_us
+        order_group,algorithm,is_unique,is_ranked,is_descending,is_tumbling,start_number,start_position,step,bake_us,session_us,heartbeat_us,ttl_us
         waits,contiguous,true,false,false,false,1,1,1,,,,
         waits_too,contiguous,true,false,false,false,,,1,2000000,,,
         tens,contiguous,true,false,false,false,10,1,10,,,,

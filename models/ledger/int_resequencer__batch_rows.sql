@@ -5,7 +5,7 @@
     replaces; a reader finds the newest batch without history, and two runs at once always collide on it. Beside them, of an existing table, the
     rows that were found late (`found`, also by former batches in a rebuild) or too late (`missed`), by their fingerprints.
 -#}
--- depends_on: {{ ref('int_resequencer__batch') }}, {{ ref('int_resequencer__routed') }}, {{ ref('int_resequencer__found_late') }}
+-- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__routed') }}, {{ ref('int_resequencer__lookback_rows') }}
 {%- set batch = current_batch() %}
 {%- set this_batch -%}
     named_struct(
@@ -46,7 +46,7 @@ select
         'intake': 'intake', 'place': 'place', 'detail': 'fingerprint', 'settled_at': clock,
         'disposition': "case when is_missed then 'missed' else 'found' end", 'batch_id': 'coalesce(found_by, ' ~ number ~ ')'
     }, batch_group=number) }}
-from {{ ref('int_resequencer__found_late') }}
+from {{ ref('int_resequencer__lookback_rows') }}
 where found_by is not null or is_missed
 union all
 -- How many are new, and not which.

@@ -23,7 +23,7 @@ unit_tests:
           {number: 7, clock_us: 100, previous: 6, previous_clock_us: 50, arrivals_from: 3, arrivals_to: 4, inputs_from: null, inputs_to: null, begins_anew: false,
           is_idle: false, is_rebuild: false, has_closed: false}
     given:
-      - input: ref('int_resequencer__batch')
+      - input: ref('int_resequencer__current_batch')
         format: sql
         rows: |
           select 7L as number
@@ -31,7 +31,7 @@ unit_tests:
         format: sql
         rows: |
           select 1L as intake where false
-      - input: ref('int_resequencer__found_late')
+      - input: ref('int_resequencer__lookback_rows')
         format: sql
         rows: |
           select 1L as intake where false

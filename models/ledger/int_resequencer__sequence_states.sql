@@ -3,7 +3,7 @@
 {#- How each sequence stands after this batch: what the next one carries on from. -#}
 with closing as (
 
-    select * from {{ ref('int_resequencer__closing') }}
+    select * from {{ ref('int_resequencer__sequence_close_times') }}
 
 ),
 
@@ -36,14 +36,14 @@ final as (
         named_struct(
             'threshold', case when not is_ranked then threshold_number end,
             'left_threshold', case when not is_ranked then greatest(before.left_threshold, {{ number_at('left_position') }}) end,
-            'threshold_released_us', -top.unreleased_us,
+            'threshold_released_us', -top.negated_release_us,
             'threshold_ids', array_sort(array_distinct(concat(
                 case when threshold_before = threshold then coalesce(before.threshold_ids, array()) else array() end,
                 coalesce(message_ids, array())
             ))),
             'first_number', case
                 when is_ranked then null
-                when kernel = 'sessions' then least(before.first_number, first_ready)
+                when algorithm = 'sessions' then least(before.first_number, first_ready)
                 else coalesce(before.first_number, before.begins_at, start_number, {{ number_at('first_ready') }})
             end,
             'lowest_held', case when not is_ranked then {{ number_at('lowest_held') }} end,
@@ -88,9 +88,9 @@ final as (
                 else size(filter(bypassed_at, moment -> moment > kept_at))
             end,
             'given_up_to', case when closed_us is not null then coalesce(before.given_up_to, {{ number_at('given_up_to') }}) end,
-            'pending_numbers', case when kernel = 'linked' then coalesce(pending_numbers, 0) end,
+            'pending_numbers', case when algorithm = 'linked' then coalesce(pending_numbers, 0) end,
             'skipped_count', case
-                when kernel = 'linked' then cast(size(filter(skipped, one -> one.state in ('skipped', 'forgotten'))) as bigint)
+                when algorithm = 'linked' then cast(size(filter(skipped, one -> one.state in ('skipped', 'forgotten'))) as bigint)
             end
         ) as state
     from compared

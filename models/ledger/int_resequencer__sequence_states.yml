@@ -4,7 +4,7 @@ models:
   - name: int_resequencer__sequence_states
     description: >
       One row is one sequence in one epoch, and how it stands after this batch: what the next one carries on from.
-      All columns of int_resequencer__closing, and from them its state in numbers as the ledger has them.
+      All columns of int_resequencer__sequence_close_times, and from them its state in numbers as the ledger has them.
     columns:
       - name: begins_at
         description: The number it begins at. Null with start auto.
@@ -24,18 +24,18 @@ unit_tests:
       open: the last number is not known. steps: numbers 10, 20, 30 are positions 1, 2, 3. down: counts down, in the mirror. waits: nothing is ready, so
       the start is expected. reported: only its deliveries have changed.
     given:
-      - input: ref('int_resequencer__closing')
+      - input: ref('int_resequencer__sequence_close_times')
         format: sql
         rows: |
           select
-              *, 'contiguous' as kernel, false as is_ranked, group_key = 'down' as is_descending, false as counts_on, group_key = 'open' as has_changed,
+              *, 'contiguous' as algorithm, false as is_ranked, sequence_id = 'down' as is_descending, false as counts_on, sequence_id = 'open' as has_changed,
               threshold * step as threshold_number, threshold as left_position, threshold as highest_received, threshold as last_taken,
-              from_json('{"updated_us": 9}', '{% raw %}{{ row_type('sequence_state') }}{% endraw %}') as before, if(group_key = 'reported', 80L, 1L) as changed_us,
+              from_json('{"updated_us": 9}', '{% raw %}{{ row_type('sequence_state') }}{% endraw %}') as before, if(sequence_id = 'reported', 80L, 1L) as changed_us,
               cast(null as {% raw %}{{ row_type('delivery_state') }}{% endraw %}) as delivery_state, cast(null as {% raw %}{{ row_type('suspension') }}{% endraw %}) as suspension,
               cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as last_key_value, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as before_last_key_value,
               cast(null as struct<known_at: {% raw %}{{ row_type('moment') }}{% endraw %}>) as last, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as kept_at,
               cast(array() as array<{% raw %}{{ row_type('moment') }}{% endraw %}>) as bypassed_at, cast(array() as array<{% raw %}{{ row_type('skipped_range') }}{% endraw %}>) as skipped,
-              cast(null as struct<position: bigint>) as compared_with, named_struct('unreleased_us', -9L) as top, array('m') as message_ids,
+              cast(null as struct<position: bigint>) as compared_with, named_struct('negated_release_us', -9L) as top, array('m') as message_ids,
               1L as received_count, 1L as released_count, 0L as duplicate_count, 0L as late_count, 1L as settled_numbers, 0L as pending_count,
               0L as given_up_places, 9L as updated_us, 7L as first_us, 1L as first_ready, nothing as threshold_before, nothing as lowest_held, nothing as highest_dropped,
               nothing as closed_us, nothing as newest_position, nothing as gap_seen_us, nothing as suspends_after_us, nothing as highest_counted, nothing as arrived_us,
@@ -46,11 +46,11 @@ unit_tests:
               ('down', -9L, 1L, -9L, -7L, null),
               ('waits', 5L, 1L, null, null, null),
               ('reported', 1L, 1L, 2L, 2L, null)
-              as closing (group_key, start_number, step, threshold, last_number, nothing)
+              as closing (sequence_id, start_number, step, threshold, last_number, nothing)
     expect:
       format: csv
       rows: |
-        group_key,begins_at,next_number,last_text,has_changed
+        sequence_id,begins_at,next_number,last_text,has_changed
         open,1,4,,true
         steps,10,20,30,false
         down,-9,7,6,false

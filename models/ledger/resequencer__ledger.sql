@@ -42,7 +42,7 @@ where disposition = 'current' and batch.last_clock < timestamp_micros({{ batch.c
 {% else %}
 with written as (
 
-    select * from {{ ref('int_resequencer__written') }}
+    select * from {{ ref('int_resequencer__ordering_rows') }}
 
 ),
 

@@ -118,7 +118,7 @@ unit_tests:
           {number: 1, clock_us: 100, previous: null, previous_clock_us: null, arrivals_from: null, arrivals_to: 4, inputs_from: null, inputs_to: null, begins_anew: false,
           is_idle: false, is_rebuild: false, has_closed: false}
     given:
-      - input: ref('int_resequencer__written')
+      - input: ref('int_resequencer__ordering_rows')
         format: sql
         rows: |
           select 'released' as disposition, 'a' as sequence_id, 1L as batch_id, 1L as batch_group
@@ -149,7 +149,7 @@ unit_tests:
           {number: 2, clock_us: 100000000, previous: 1, previous_clock_us: 50000000, arrivals_from: 4, arrivals_to: 4, inputs_from: null, inputs_to: null, begins_anew: false,
           is_idle: true, is_rebuild: false, has_closed: false}
     given:
-      - input: ref('int_resequencer__written')
+      - input: ref('int_resequencer__ordering_rows')
         format: sql
         rows: |
           select 'released' as disposition

@@ -2,7 +2,7 @@
 
 with refs as (
 
-    select * from {{ ref('int_resequencer__routed_references') }}
+    select * from {{ ref('int_resequencer__box_routed_references') }}
 
 ),
 

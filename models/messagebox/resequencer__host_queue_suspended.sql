@@ -2,7 +2,7 @@
 
 with suspended as (
 
-    select * from {{ ref('int_resequencer__queues') }}
+    select * from {{ ref('int_resequencer__box_queue_entries') }}
     where queue = 'QS'
 
 ),

@@ -2,7 +2,7 @@
 
 with open_references as (
 
-    select * from {{ ref('int_resequencer__open_references') }}
+    select * from {{ ref('int_resequencer__box_open_references') }}
 
 ),
 
@@ -11,7 +11,7 @@ alive as (
     select
         host,
         count(*) as instance_count
-    from {{ ref('int_resequencer__alive') }}
+    from {{ ref('int_resequencer__box_active_instances') }}
     where host is not null
     group by host
 

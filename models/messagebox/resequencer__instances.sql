@@ -2,7 +2,7 @@
 
 with alive as (
 
-    select * from {{ ref('int_resequencer__alive') }}
+    select * from {{ ref('int_resequencer__box_active_instances') }}
 
 ),
 

@@ -2,7 +2,7 @@
 
 with parts as (
 
-    select * from {{ ref('int_resequencer__parts') }}
+    select * from {{ ref('int_resequencer__box_parts') }}
 
 ),
 

@@ -25,7 +25,7 @@ open_rows as (
             intake,
             place,
             'Q' as queue
-        from {{ ref('int_resequencer__ordered_references') }}
+        from {{ ref('int_resequencer__box_ordered_references') }}
     ) as open_references
     group by intake, place
 

@@ -44,7 +44,7 @@ final as (
 {% else %}
 with wave as (
 
-    select * from {{ ref('int_resequencer__wave') }}
+    select * from {{ ref('int_resequencer__box_batch') }}
 
 ),
 
@@ -56,15 +56,15 @@ refs as (
 
 lives as (
 
-    select * from {{ ref('int_resequencer__lives') }}
+    select * from {{ ref('int_resequencer__box_instances_folded') }}
     union all
-    select * from {{ ref('int_resequencer__rest_lives') }}
+    select * from {{ ref('int_resequencer__box_unrouted_instances_folded') }}
 
 ),
 
 failures as (
 
-    select * from {{ ref('int_resequencer__box_failures') }}
+    select * from {{ ref('int_resequencer__box_routing_failures') }}
 
 ),
 
@@ -189,7 +189,7 @@ copied_rows as (
             'component': 'carried.component', 'subscription': 'coalesce(carried.reference.subscription, carried.instance.subscription)', 'reference': 'carried.reference',
             'instance': "case when carried.disposition = 'instance' then carried.instance end", 'spells': 'carried.spells', 'kind': 'carried.kind', 'disposition': 'carried.disposition',
         }) }}
-    from {{ ref('int_resequencer__box_carried') }} as carried
+    from {{ ref('int_resequencer__box_carried_forward') }} as carried
     left anti join (select component from lives) as touched on carried.component = touched.component
 
 ),
@@ -216,7 +216,7 @@ status_rows as (
         select
             lives.subscription,
             statuses.status
-        from {{ ref('int_resequencer__subscription_lives') }} as lives
+        from {{ ref('int_resequencer__box_subscriptions_folded') }} as lives
             lateral view explode(lives.life.begun) statuses as status
     ) as begun
 
@@ -232,13 +232,13 @@ answers as (
     from (
         select inline(life.answers) from lives
         union all
-        select inline(life.answers) from {{ ref('int_resequencer__subscription_lives') }}
+        select inline(life.answers) from {{ ref('int_resequencer__box_subscriptions_folded') }}
         union all
         select
             intake,
             place,
             problem
-        from {{ ref('int_resequencer__asked') }}
+        from {{ ref('int_resequencer__box_inputs_resolved') }}
         where problem is not null
     ) as given
     group by intake, place
@@ -255,14 +255,14 @@ again as (
 
     -- Whether there was anything to route again.
     select max(true) as tried
-    from {{ ref('int_resequencer__got') }}
+    from {{ ref('int_resequencer__box_routing_results') }}
     where asked = 'reroute'
 
 ),
 
 statuses as (
 
-    select * from {{ ref('int_resequencer__statuses') }}
+    select * from {{ ref('int_resequencer__box_subscription_periods') }}
 
 ),
 
@@ -307,7 +307,7 @@ waiting_rows as (
     -- What is later than the clock, or than this batch.
     select
         {{ messagebox_row({'intake': 'intake', 'place': 'place', 'moment': 'at', 'disposition': "'after_clock'"}) }}
-    from {{ ref('int_resequencer__box_waiting') }}
+    from {{ ref('int_resequencer__box_deferred_messages') }}
     union all
     select
         {{ messagebox_row({

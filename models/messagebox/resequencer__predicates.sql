@@ -6,7 +6,7 @@ with newest as (
         subscription,
         version,
         from_json(definition, {{ sql_text(box_type('definition')) }}) as definition
-    from {{ ref('int_resequencer__newest_versions') }}
+    from {{ ref('int_resequencer__box_latest_subscriptions') }}
     where not is_removed
 
 ),

@@ -2,7 +2,7 @@
 
 with published as (
 
-    select * from {{ ref('int_resequencer__published') }}
+    select * from {{ ref('int_resequencer__box_publish_times') }}
 
 ),
 

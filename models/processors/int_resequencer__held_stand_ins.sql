@@ -38,7 +38,6 @@ standing_in as (
             when order_groups.is_descending then placed.sequence_number + free.back * order_groups.step
             else placed.sequence_number - free.back * order_groups.step
         end as stood_in_number,
-        placed.sequence_id as group_key,
         'stand_in' as row_kind,
         struct(placed.ruleset) as message
     from placed

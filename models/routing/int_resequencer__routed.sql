@@ -21,7 +21,7 @@ with records as (
 {% if has_subscriptions() %}
 entered as (
 
-    select * from {{ ref('int_resequencer__entered') }}
+    select * from {{ ref('int_resequencer__box_ordered_arrivals') }}
 
 ),
 

@@ -239,7 +239,7 @@ def test_rows_that_have_changed_are_not_read_twice(
 
 def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -> set[str]:
     """The messages that a batch of before took in."""
-    query = "select message_id from {{ ref('int_resequencer__arriving') }}"
+    query = "select message_id from {{ ref('int_resequencer__new_messages') }}"
     capsys.readouterr()
     shown = project.invoke("show", "--output", "json", "--limit", "50", "--inline", query, batch=batch)
     assert shown.success, shown.exception

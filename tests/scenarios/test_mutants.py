@@ -15,15 +15,15 @@ MUTANTS = {
     "late one tick too late": (
         ("plain", 1),
         Edit(
-            "models/ordering/int_resequencer__timely.sql",
-            "coalesce(above_baked_at < came_at, false)",
-            "coalesce(above_baked_at.us < came_at.us, false)",
+            "models/ordering/int_resequencer__entries_flagged_late.sql",
+            "coalesce(earliest_higher_deadline < arrival_moment, false)",
+            "coalesce(earliest_higher_deadline.us < arrival_moment.us, false)",
         ),
     ),
     "numbers of another step are neighbours": (
         ("plain", 1),
         Edit(
-            "models/batch/int_resequencer__entries.sql",
+            "models/ordering/int_resequencer__entries_positioned.sql",
             "{{ position_of('mirrored') }} as position",
             "{{ position_of('mirrored', '1') }} as position",
         ),
@@ -31,39 +31,39 @@ MUTANTS = {
     "an island that is another than that below it": (
         ("plain", 1),
         Edit(
-            "models/ordering/int_resequencer__ready_contiguous.sql",
-            "struct(position - (count_in_line - 1) as island, came_at)",
-            "struct(position as island, came_at)",
+            "models/ordering/int_resequencer__entries_ready_times.sql",
+            "struct(position - (count_in_line - 1) as island, arrival_moment)",
+            "struct(position as island, arrival_moment)",
         ),
     ),
     "a repeat counted as first": (
         ("plain", 1),
         Edit(
-            "models/ordering/int_resequencer__timely.sql",
-            "is_eligible and earlier_position is distinct from position as is_first,",
-            "is_eligible as is_first,",
+            "models/ordering/int_resequencer__entries_flagged_late.sql",
+            "is_eligible and earlier_position is distinct from position as is_first_copy,",
+            "is_eligible as is_first_copy,",
         ),
     ),
     "a repeat of what was late is late": (
         ("plain", 1),
         Edit(
-            "models/release/int_resequencer__verdicts.sql",
-            "when (is_late and is_first) or",
+            "models/ordering/int_resequencer__verdicts.sql",
+            "when (is_late and is_first_copy) or",
             "when is_late or",
         ),
     ),
     "what was skipped and comes is a duplicate": (
         ("plain", 2),
         Edit(
-            "models/release/int_resequencer__verdicts.sql",
-            "when was_skipped or comes_for_filled then 'late'",
-            "when comes_for_filled then 'late'",
+            "models/ordering/int_resequencer__verdicts.sql",
+            "when was_skipped or was_gap_filled then 'late'",
+            "when was_gap_filled then 'late'",
         ),
     ),
     "a skipped range stays whole when a number of it comes": (
         ("plain", 2),
         Edit(
-            "models/ledger/int_resequencer__skipped_ranges.sql",
+            "models/ledger/int_resequencer__sequence_states_with_gaps.sql",
             "when one.state = 'forgotten' then array(one)",
             "when true then array(one)",
         ),
@@ -71,8 +71,8 @@ MUTANTS = {
     "a late number is missing all the same": (
         ("plain", 1),
         Edit(
-            "models/release/int_resequencer__verdicts.sql",
-            "when is_new_number and is_late and (start_position is not null or threshold is not null or below is not null) then 1",
+            "models/ordering/int_resequencer__verdicts.sql",
+            "when is_new_number and is_late and (start_position is not null or threshold is not null or previous_accepted is not null) then 1",
             "when false then 1",
         ),
     ),
@@ -87,7 +87,7 @@ MUTANTS = {
     "equal keys are late where something bakes": (
         ("plain", 1),
         Edit(
-            "models/ordering/int_resequencer__sorted_above.sql",
+            "models/features/sorted_keys/int_resequencer__sorted_deadlines.sql",
             "range between unbounded preceding and 1 preceding",
             "range between unbounded preceding and current row",
         ),
@@ -95,15 +95,15 @@ MUTANTS = {
     "what comes as a session ends belongs to it": (
         ("sessions", 1),
         Edit(
-            "models/ordering/int_resequencer__in_sessions.sql",
-            "came_at.us >= max(active_us)",
-            "came_at.us > max(active_us)",
+            "models/features/session_windows/int_resequencer__session_windows_assigned.sql",
+            "arrival_moment.us >= max(active_us)",
+            "arrival_moment.us > max(active_us)",
         ),
     ),
     "one stand-in too few": (
         ("gaps", 1),
         Edit(
-            "models/ordering/int_resequencer__standing_in.sql",
+            "models/features/stand_ins/int_resequencer__stand_ins_counted.sql",
             "gap_width > max_stand_ins and",
             "gap_width >= max_stand_ins and",
         ),
@@ -111,23 +111,23 @@ MUTANTS = {
     "what a gap too large had kept bakes before that is filled": (
         ("gaps", 1),
         Edit(
-            "models/ordering/int_resequencer__timely.sql",
-            "case when aside.resumes_at.us = bakes_us then aside.resumes_at end",
-            "case when aside.resumes_at.us < bakes_us then aside.resumes_at end",
+            "models/ordering/int_resequencer__entries_flagged_late.sql",
+            "case when extras.resumes_at.us = deadline_us then extras.resumes_at end",
+            "case when extras.resumes_at.us < deadline_us then extras.resumes_at end",
         ),
     ),
     "a message opens an epoch before it has baked": (
         ("epochs", 1),
         Edit(
-            "models/ordering/int_resequencer__openings.sql",
-            "waiting.bakes_us <= event.came_at.us",
-            "waiting.bakes_us < event.came_at.us",
+            "models/features/epochs/int_resequencer__reopens_folded.sql",
+            "waiting.deadline_us <= event.arrival_moment.us",
+            "waiting.deadline_us < event.arrival_moment.us",
         ),
     ),
     "each epoch counts its places from one": (
         ("epochs", 1),
         Edit(
-            "models/release/int_resequencer__counting_on.sql",
+            "models/features/epochs/int_resequencer__release_positions_offset.sql",
             "then release_position + taken_before else",
             "then release_position else",
         ),
@@ -135,9 +135,9 @@ MUTANTS = {
     "a claim for what has baked": (
         ("claims", 1),
         Edit(
-            "models/ordering/int_resequencer__ready_sorted.sql",
-            "claimed_at.us < ready_at.us",
-            "claimed_at.us <= ready_at.us",
+            "models/features/sorted_keys/int_resequencer__sorted_ready_times.sql",
+            "claimed_at.us < ready_moment.us",
+            "claimed_at.us <= ready_moment.us",
         ),
     ),
     "a failed delivery leaves its instance running": (
@@ -147,7 +147,7 @@ MUTANTS = {
     "a message that an instance got is a routing failure, too": (
         MESSAGEBOX,
         Edit(
-            "models/messagebox/int_resequencer__got.sql",
+            "models/messagebox/routing/int_resequencer__box_routing_results.sql",
             "matched.is_sure or heard.intake is not null as is_got",
             "matched.is_sure as is_got",
         ),
@@ -155,7 +155,7 @@ MUTANTS = {
     "a subscription matches when it is no longer in force": (
         MESSAGEBOX,
         Edit(
-            "models/messagebox/int_resequencer__matched.sql",
+            "models/messagebox/routing/int_resequencer__box_messages_matched.sql",
             " and (candidate.until_place is null or at < candidate.until_place)",
             "",
         ),

@@ -28,7 +28,7 @@ def section(page: str, heading: str) -> str:
 
 
 def test_the_outlets_accept_each_reason_of_the_verdicts() -> None:
-    sql = (ROOT / "models/release/int_resequencer__verdicts.sql").read_text(encoding="utf-8")
+    sql = (ROOT / "models/ordering/int_resequencer__verdicts.sql").read_text(encoding="utf-8")
     case = sql[sql.index("reasoned as (") : sql.index("end as reason")]
     given = set(re.findall(r"(?:then|else) '(\w+)'", case))
     assert "late" in given

@@ -1,0 +1,49 @@
+version: 2
+
+models:
+  - name: int_resequencer__current_batch
+    description: >
+      One row, and only one: this run. All steps that need the clock or the number of the batch read it here.
+    columns:
+      - name: number
+        description: The number of this batch. A rebuild goes on counting.
+      - name: clock_us
+        description: The clock of this run, in microseconds since 1970.
+      - name: previous
+        description: The number of the batch whose carried rows this one reads. Null in the first run and in a rebuild.
+      - name: previous_clock_us
+        description: The clock of the run before, in microseconds since 1970. Null in the first run.
+      - name: arrivals_from
+        description: Arrivals after this ingest position are taken in. Null for no bound.
+      - name: arrivals_to
+        description: Arrivals up to this ingest position are taken in. Null if there are none.
+      - name: inputs_from
+        description: The same for deliveries and actions.
+      - name: inputs_to
+        description: The same for deliveries and actions.
+      - name: is_rebuild
+        description: Whether all arrivals are judged again (--full-refresh).
+
+unit_tests:
+  - name: int_resequencer__current_batch__this_run
+    model: int_resequencer__current_batch
+    description: What is not known is null.
+    overrides:
+      macros:
+        current_batch:
+          {number: 7, clock_us: 100, previous: 6, previous_clock_us: 50, arrivals_from: 3, arrivals_to: 4, inputs_from: null, inputs_to: null, begins_anew: false,
+          is_idle: false, is_rebuild: false, has_closed: false}
+    given:
+      - input: ref('resequencer__arrivals')
+        format: sql
+        rows: |
+          select 1L as intake
+      - input: ref('stg_resequencer__records')
+        format: sql
+        rows: |
+          select 1L as intake
+    expect:
+      format: csv
+      rows: |
+        number,clock_us,previous,previous_clock_us,arrivals_from,arrivals_to,inputs_from,inputs_to,is_rebuild
+        7,100,6,50,3,4,,,false

@@ -1,0 +1,106 @@
+version: 2
+
+models:
+  - name: int_resequencer__deliveries_applied
+    description: >
+      One row is one entry, and what deliveries and operators change about it. Without either, nothing.
+    columns:
+      - name: delivery_block_reason
+        description: Why a message that is ready has not left (awaiting_acknowledgement, suspended, parked). Null if nothing keeps it.
+      - name: delivery_blocked_by
+        description: The number that keeps it. Null if nothing does.
+      - name: release_moment
+        description: "The moment at which it leaves: where deliveries are followed, that at which it is sent. Null if that is not known."
+      - name: release_us
+        description: "The same in microseconds since 1970, rounded up to the heartbeat."
+      - name: is_ready
+        description: "Whether it is ready at the clock of this run. False of what was given up, or came after the end of its sequence."
+      - name: is_eligible
+        description: "Whether it takes part. False of what came after the end of its sequence."
+      - name: is_released
+        description: "Whether it leaves at or before the clock of this run; of a filled number, whether it is passed."
+      - name: is_given_up
+        description: Whether its sequence had been ended before it could leave.
+      - name: comes_after_end
+        description: Whether it arrived after its sequence had been ended.
+      - name: unused_places
+        description: "How many places in the order of release it was counted for, though it came after the end of its sequence; else 0."
+      - name: ended_by
+        description: What ended its sequence (completion, expiration, …). Null if it goes on.
+      - name: ended_us
+        description: When it was ended, in microseconds since 1970.
+
+unit_tests:
+  - name: int_resequencer__deliveries_applied__nothing_reported
+    model: int_resequencer__deliveries_applied
+    description: Without deliveries and actions each entry stays as it is.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: orders}]
+    given:
+      - input: ref('int_resequencer__release_positions_offset')
+        format: sql
+        rows: |
+          select
+              'message' as kind, 3L as position, {% raw %}{{ moment_of_timer('10L') }}{% endraw %} as release_moment, 10L as release_us, true as is_ready, true as is_eligible, true as is_released
+      - input: ref('int_resequencer__sequence_ends_applied')
+        format: sql
+        rows: |
+          select 'message' as kind
+    expect:
+      format: csv
+      rows: |
+        kind,position,delivery_block_reason,delivery_blocked_by,is_given_up,comes_after_end,ended_by,ended_us,release_us,is_ready,is_eligible,is_released
+        message,3,,,false,false,,,10,true,true,true
+
+  - name: int_resequencer__deliveries_applied__when_sent
+    model: int_resequencer__deliveries_applied
+    description: >
+      Times in microseconds. waits: 1 leaves when it is sent, at 20; 2 waits, and the number 3 that will not come waits behind it. ended: 1 had left by the end at 40, 2 is given up, the number 3 was to
+      be passed before that and stays behind 2, 4 came afterwards; 10 is of the next epoch, behind the places that 2 and 4 had taken. filled: 2 is filled after the end and is not there, so nothing
+      stands just below 3. dropped: it was given up before that. in_part: what has left by its end is known. other: its group follows nothing, and it stays as it is.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: orders, expire_after: 1h}]
+    given:
+      - input: ref('int_resequencer__release_positions_offset')
+        format: sql
+        rows: |
+          select 1L as position
+      - input: ref('int_resequencer__sequence_ends_applied')
+        format: sql
+        rows: |
+          select
+              xxhash64(name) as sequence_hash, name as sequence_id, case when position = 10 then 2L else 1L end as epoch, kind, cast(position as bigint) as position, name <> 'other' as delivers,
+              state = 'sent' as is_sent, {% raw %}{{ moment_of_timer('cast(sent_us as bigint)') }}{% endraw %} as sent, state = 'waits' as waits, state = 'given_up' as is_given_up, state = 'after' as comes_after_end,
+              case when state in ('given_up', 'after') and kind = 'message' then 1 else 0 end as unused_places, state <> 'after' as is_before_end, cast(received as bigint) as received_by_end, 2L as received_below,
+              case when name <> 'waits' and name <> 'other' and position < 10 then named_struct('moment', {% raw %}{{ moment_of_timer('40L') }}{% endraw %}, 'ended_by', 'expiration') end as ended,
+              {% raw %}{{ moment_of_timer("case when name = 'in_part' then 40L end") }}{% endraw %} as ends_at, 5L as left_up_to, cast(null as {% raw %}{{ row_type('skipped_range') }}{% endraw %}) as tail,
+              case when name = 'dropped' then name end as rejected_as, cast(at as bigint) as release_us, at <= 100 as is_ready, true as is_eligible, at <= 100 as is_released,
+              named_struct('state', named_struct('given_up_places', 0L)) as extras
+          from values
+              ('waits', 'message', 1, 10, 20, 'sent', null), ('waits', 'message', 2, 30, null, 'waits', 1), ('waits', 'fill', 3, 35, null, '', 2),
+              ('ended', 'message', 1, 10, 10, 'sent', null), ('ended', 'message', 2, 30, null, 'given_up', 1), ('ended', 'fill', 3, 35, null, '', 2), ('ended', 'message', 4, 60, null, 'after', 3),
+              ('ended', 'message', 10, 70, 70, 'sent', null),
+              ('filled', 'fill', 2, 45, null, 'after', null), ('filled', 'message', 3, 10, 10, 'sent', null),
+              ('dropped', 'message', 2, null, null, 'given_up', null), ('in_part', 'message', 2, 40, 40, 'sent', null), ('other', 'message', 1, 10, null, '', null)
+              as ended (name, kind, position, at, sent_us, state, received)
+    expect:
+      format: csv
+      rows: |
+        sequence_id,position,release_us,is_released,is_ready,is_eligible,rejected_as,left_up_to,received_below,given_up_before,ended_by,ended_us
+        waits,1,20,true,true,true,,,,0,,
+        waits,2,30,false,true,true,,,1,0,,
+        waits,3,35,false,true,true,,,2,0,,
+        ended,1,10,true,true,true,,,,0,expiration,40
+        ended,2,30,false,false,true,,,1,0,expiration,40
+        ended,3,35,false,true,true,,,2,0,expiration,40
+        ended,4,60,false,false,false,,,3,0,expiration,40
+        ended,10,70,true,true,true,,,,2,,
+        filled,2,45,false,false,false,,,,0,expiration,40
+        filled,3,10,true,true,true,,,,0,expiration,40
+        dropped,2,,false,false,true,,,,0,expiration,40
+        in_part,2,40,true,true,true,,5,,0,expiration,40
+        other,1,10,true,true,true,,,,0,,

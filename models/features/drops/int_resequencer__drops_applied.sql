@@ -1,0 +1,83 @@
+{{ config(materialized='ephemeral') }}
+
+{#- What operators throw away (drop) takes no part any more, nor what repeated it before. Suspensions end, by it or as a gap is filled. -#}
+-- depends_on: {{ ref('int_resequencer__drops_folded') }}
+with entries as (
+
+    select * from {{ ref('int_resequencer__claims_matched') }}
+
+),
+
+{% if has_mode('max_stand_ins') or has_action('drop') %}
+-- computed once
+thrown_out as (
+
+    select * from {{ ref('int_resequencer__drops_folded') }}
+
+),
+
+found as (
+
+    -- One row per entry, with what became of it.
+    select
+        entries.*,
+        entries.extras.state,
+        thrown_out.thrown.resumed,
+        thrown_out.thrown.stays_suspended,
+        array_max(transform(
+            filter(thrown_out.thrown.resumed, one -> one.arrival_moment > entries.arrival_moment and entries.position >= one.from_position), one -> one.arrival_moment
+        )) as resumes_at,
+        array_min(transform(
+            filter(thrown_out.thrown.resumed, one -> one.from_position = try_add(entries.position, 1) and one.since_us is not null), one -> greatest(one.since_us, entries.arrival_moment.us)
+        )) as suspended_us,
+        try_element_at(filter(thrown_out.thrown.removed, one -> one.arrival_moment = entries.arrival_moment and entries.kind = 'message'), 1) as removed
+    from entries
+    left join thrown_out
+        on
+            entries.is_orderable
+            and entries.sequence_hash = thrown_out.sequence_hash
+            and entries.sequence_id = thrown_out.sequence_id
+            and entries.epoch = thrown_out.epoch
+
+),
+
+baking as (
+
+    -- With when it bakes. In a sequence that stays suspended nothing does, nor what waited above its last number. What stands below a gap too
+    -- large had its turn as that began to suspend.
+    select
+        * except (suspended_us, stays_suspended, removed),
+        case when removed.reason <> 'after_last' then removed end as removed,
+        case
+            when coalesce(stays_suspended, false) or kind not in ('message', 'fill') or removed.reason = 'after_last' then null
+            when deadline_us is not null or suspended_us is not null then greatest(least(deadline_us, suspended_us), resumes_at.us)
+        end as bakes_from_us
+    from found
+
+),
+
+final as (
+
+    -- What had waited in a suspended sequence bakes as that goes on, at the earliest.
+    select
+        * except (state, resumed, resumes_at, removed, rejected_as, deadline_us, bakes_from_us, extras),
+        coalesce(removed.reason, rejected_as) as rejected_as,
+        bakes_from_us as deadline_us,
+        case
+            when removed is not null then {{ extras_with(removed_at='removed.removed_at') }}
+            when kind = 'state' and size(resumed) > 0 then {{ extras_with(state=row_with('state', row_fields().sequence_state, suspended_at='cast(null as bigint)', suspended_by='cast(null as bigint)')) }}
+            when resumes_at.us = bakes_from_us then {{ extras_with(resumes_at='resumes_at') }}
+            else extras
+        end as extras
+    from baking
+
+)
+{% else %}
+final as (
+
+    select * from entries
+
+)
+{% endif %}
+
+select * from final

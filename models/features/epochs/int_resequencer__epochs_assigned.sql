@@ -1,0 +1,66 @@
+{{ config(materialized='ephemeral') }}
+
+{#- Sequences that begin again after their end (reopen, reset): from here on each epoch is ordered by itself. -#}
+-- depends_on: {{ ref('int_resequencer__reopens_folded') }}, {{ ref('int_resequencer__order_groups') }}
+with entries as (
+
+    select * from {{ ref('int_resequencer__restart_states_added') }}
+
+),
+
+{% if _has_epochs() %}
+openings as (
+
+    select * from {{ ref('int_resequencer__reopens_folded') }}
+
+),
+
+order_groups as (
+
+    select * from {{ ref('int_resequencer__order_groups') }}
+
+),
+
+counted as (
+
+    -- One row per entry, with its epoch: of what was judged before as it stands, of what is new one more for each opening up to it.
+    select
+        entries.* except (epoch),
+        coalesce(openings.newest_epoch, max(entries.epoch) over whole_sequence, 1) as newest_epoch,
+        coalesce(
+            entries.epoch,
+            coalesce(openings.newest_epoch, max(entries.epoch) over whole_sequence, 1) + size(filter(coalesce(openings.openings, array()), opening -> opening <= entries.arrival_moment)),
+            1
+        ) as epoch,
+        openings.openings,
+        order_groups.step
+    from entries
+    left join order_groups on entries.order_group = order_groups.order_group
+    left join openings on entries.is_orderable and entries.sequence_hash = openings.sequence_hash and entries.sequence_id = openings.sequence_id
+    window whole_sequence as (partition by entries.sequence_hash, entries.sequence_id)
+
+),
+
+final as (
+
+    -- With the number its epoch begins at, where an operator has said one.
+    select
+        * except (start_position, newest_epoch, openings, step),
+        coalesce(max(case when kind = 'state' then {{ position_of('extras.state.begins_at') }} end) over whole_epoch, start_position) as start_position
+    from counted
+    where kind <> 'state' or arrival_moment is null or array_contains(openings, arrival_moment) or stands_again
+    window whole_epoch as (partition by sequence_hash, sequence_id, epoch)
+
+)
+{% else %}
+final as (
+
+    select
+        * except (epoch),
+        coalesce(epoch, 1) as epoch
+    from entries
+
+)
+{% endif %}
+
+select * from final

@@ -1,0 +1,66 @@
+version: 2
+
+models:
+  - name: int_resequencer__arrivals_numbered
+    description: >
+      One row is one entry, with its number. With key_type: arrival the messages of a sequence are numbered 1, 2, 3 … in the order in which they
+      came (effective arrival, ingest, arrived_at, place), whatever becomes of them later; the numbers go on from run to run, and through all epochs.
+      What is later than the clock has no number yet. Entries of other sequences stay as they are.
+    columns:
+      - name: position
+        description: The number as a position. The two are the same.
+      - name: sequence_number
+        description: The number as it is published.
+
+unit_tests:
+  - name: int_resequencer__arrivals_numbered__counts_what_comes
+    model: int_resequencer__arrivals_numbered
+    description: >
+      new: by arrival, ties by place. carried: the sequence had given 7, and a message of it is held. later: behind the clock. keyed: has keys. A
+      message that was rejected beforehand takes no number (refused), nor does a repeated id (place 3).
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: fifo, key_type: arrival}, {name: keyed, match: {body: [[x]]}}]
+    given:
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select order_group, order_group = 'fifo' as counts_arrivals
+          from values ('fifo'), ('keyed') as order_groups (order_group)
+      - input: ref('int_resequencer__keys_ranked_mixed_order')
+        format: sql
+        rows: |
+          select
+              kind, is_orderable, is_new, xxhash64(name) as sequence_hash, name as sequence_id, case name when 'keyed' then name else 'fifo' end as order_group,
+              cast(number as bigint) as sequence_number, cast(number as bigint) as position, case place when 3 then 'duplicate' end as rejected_as,
+              case when at is not null then named_struct('us', at, 'place', place) end as arrival_moment,
+              case when kind = 'state' then named_struct('state', named_struct('newest_number', 7L)) end as extras
+          from values
+              ('new', 'message', true, true, 0, 5, 2),
+              ('new', 'message', true, true, 0, 5, 1),
+              ('new', 'message', true, true, 0, 4, 9),
+              ('new', 'message', true, true, 0, 4, 3),
+              ('carried', 'state', true, false, 6, null, null),
+              ('carried', 'message', true, false, 7, 1, 1),
+              ('carried', 'message', true, true, 0, 3, 1),
+              ('carried', 'message', true, true, 0, 2, 1),
+              ('later', 'message', false, true, 0, 99, 1),
+              ('refused', 'message', false, true, null, 1, 1),
+              ('keyed', 'message', true, true, 99, 1, 1)
+              as entries (name, kind, is_orderable, is_new, number, at, place)
+    expect:
+      format: csv
+      rows: |
+        sequence_id,kind,arrival_moment,sequence_number
+        new,message,"struct(4, 3)",
+        new,message,"struct(4, 9)",1
+        new,message,"struct(5, 1)",2
+        new,message,"struct(5, 2)",3
+        carried,state,,6
+        carried,message,"struct(1, 1)",7
+        carried,message,"struct(2, 1)",8
+        carried,message,"struct(3, 1)",9
+        later,message,"struct(99, 1)",
+        refused,message,"struct(1, 1)",
+        keyed,message,"struct(1, 1)",99

@@ -1,0 +1,41 @@
+version: 2
+
+models:
+  - name: int_resequencer__releases_on_heartbeat
+    description: >
+      One row is one entry, with the time at which it leaves: release_us = the least multiple of heartbeat since 1970 that is not before release_moment,
+      or release_moment itself where there is no heartbeat.
+    columns:
+      - name: release_us
+        description: When it leaves, in microseconds since 1970. Null if it is not ready.
+
+unit_tests:
+  - name: int_resequencer__releases_on_heartbeat__next_tick
+    model: int_resequencer__releases_on_heartbeat
+    description: heartbeat 10. 11 waits for 20, 20 leaves at once, and -11 (before 1970) waits for -10. Without a heartbeat it leaves when it is ready.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: ticks, heartbeat: 10s}]
+    given:
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select order_group, case order_group when 'ticks' then 10L end as heartbeat_us
+          from values ('ticks'), ('flows') as order_groups (order_group)
+      - input: ref('int_resequencer__partial_sequences_released')
+        format: sql
+        rows: |
+          select order_group, id, case when us is not null then named_struct('us', cast(us as bigint)) end as release_moment
+          from values
+              ('ticks', 'between', 11), ('ticks', 'on_tick', 20), ('ticks', 'before_1970', -11), ('ticks', 'not_ready', null), ('flows', 'between', 11)
+              as entries (order_group, id, us)
+    expect:
+      format: csv
+      rows: |
+        order_group,id,release_us
+        ticks,between,20
+        ticks,on_tick,20
+        ticks,before_1970,-10
+        ticks,not_ready,
+        flows,between,11

@@ -1,0 +1,92 @@
+{{ config(materialized='ephemeral') }}
+
+{#- What the fold of int_resequencer__links_folded goes over. -#}
+-- depends_on: {{ ref('int_resequencer__start_delayed') }}, {{ ref('int_resequencer__current_batch') }}
+{%- set message = 'struct(extras.link.first as first, arrival_moment, position, extras.link.needs as needs,'
+    ~ ' deadline_us, xxhash64(message.body) as body_hash)' %}
+{%- set nothing = 'cast(null as ' ~ row_type('linked_message') ~ ')' %}
+{% if has_mode('linked_by') %}
+with entries as (
+
+    select * from {{ ref('int_resequencer__start_delayed') }}
+    where algorithm = 'linked' and is_orderable
+
+),
+
+batch as (
+
+    select {{ moment_after('clock_us') }} as by_the_clock
+    from {{ ref('int_resequencer__current_batch') }}
+
+),
+
+known as (
+
+    -- One row per entry. in_fold: the messages that may still have to wait. What has baked as it came does so after it has; what is held as
+    -- its sender begins again bakes then.
+    select
+        *,
+        is_eligible and kind = 'message' and extras.ready_moment is null as in_fold,
+        coalesce(extras.closes_at, case when deadline_us = arrival_moment.us then arrival_moment end, {{ moment_of_timer('deadline_us') }}) as deadline_moment
+    from entries
+
+),
+
+gathered as (
+
+    -- One row per sequence and epoch. What happens, in order: at one moment first that the last number becomes known, then the message,
+    -- then what bakes, the highest first.
+    select
+        sequence_hash,
+        sequence_id,
+        epoch,
+        max(extras.link.linked_by) as linked_by,
+        max(last) as last,
+        concat(
+            collect_list(case
+                when in_fold and is_new
+                    then struct(arrival_moment as at, 1 as place, 0L as descending_sort_key, 'message' as what, {{ message }} as message)
+            end),
+            collect_list(case
+                when in_fold and deadline_moment is not null
+                    then struct(deadline_moment as at, 2 as place, -extras.link.first as descending_sort_key, 'bake' as what, {{ message }} as message)
+            end)
+        ) as happening,
+        cast(struct(
+            coalesce(max(case when kind = 'state' then position end), try_subtract(any_value(start_position), 1)) as threshold,
+            max(case when kind = 'state' then extras.state.threshold_released_us end) as threshold_us,
+            null as follows_to,
+            array_sort(collect_list(case when in_fold and not is_new then {{ message }} end)) as held,
+            collect_list(case when kind = 'range' then skipped end) as ranges,
+            array() as findings,
+            null as by_clock
+        ) as {{ row_type('linked') }}) as before
+    from known
+    group by sequence_hash, sequence_id, epoch
+
+),
+
+final as (
+
+    -- With the moment at which the last number becomes known, and the clock.
+    select
+        gathered.* except (happening, last),
+        gathered.last.position as last_position,
+        array_sort(concat(
+            gathered.happening,
+            case
+                when gathered.last is not null
+                    then array(struct(gathered.last.known_at as at, 0 as place, 0L as descending_sort_key, 'last' as what, {{ nothing }} as message))
+                else array()
+            end,
+            array(struct(batch.by_the_clock as at, 3 as place, 0L as descending_sort_key, 'clock' as what, {{ nothing }} as message))
+        )) as happening
+    from gathered
+    cross join batch
+
+)
+{% else %}
+{{ no_sequences() }}
+{% endif %}
+
+select * from final

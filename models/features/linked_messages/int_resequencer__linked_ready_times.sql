@@ -1,0 +1,122 @@
+{{ config(materialized='ephemeral') }}
+
+{#- Messages that say themselves what they follow (span_to, previous): what the fold has found of them. -#}
+-- depends_on: {{ ref('int_resequencer__start_delayed') }}, {{ ref('int_resequencer__links_folded') }}, {{ ref('int_resequencer__current_batch') }}
+{% if has_mode('linked_by') %}
+with entries as (
+
+    select * from {{ ref('int_resequencer__start_delayed') }}
+    where algorithm = 'linked'
+
+),
+
+linked as (
+
+    select * from {{ ref('int_resequencer__links_folded') }}
+
+),
+
+batch as (
+
+    select * from {{ ref('int_resequencer__current_batch') }}
+
+),
+
+findings as (
+
+    select
+        sequence_hash,
+        epoch,
+        one.*
+    from linked
+        lateral view explode(found.findings) findings_ as one
+
+),
+
+found as (
+
+    -- One row per entry. What has been given up by the clock stands beside one of them.
+    select
+        entries.* except (skipped, deadline_us, descending_sort_key, released_before),
+        findings.ready_moment as found_ready_at, findings.reason, findings.settles, findings.was_held,
+        coalesce(entries.released_before, 0) as released_before,
+        entries.is_orderable and row_number() over by_position = 1 as writes_state,
+        linked.found.by_clock,
+        entries.is_eligible and entries.kind = 'message' and entries.extras.ready_moment is null and findings.reason is null as is_accepted
+    from entries
+    left join linked
+        on entries.is_orderable and entries.sequence_hash = linked.sequence_hash and entries.epoch = linked.epoch
+    left join findings
+        on
+            entries.kind = 'message' and entries.is_eligible
+            and entries.sequence_hash = findings.sequence_hash and entries.epoch = findings.epoch and entries.arrival_moment = findings.arrival_moment
+    window by_position as (
+        partition by entries.sequence_hash, entries.sequence_id, entries.epoch order by entries.position, entries.arrival_moment
+    )
+
+),
+
+timed as (
+
+    select
+        *,
+        coalesce(extras.ready_moment, found_ready_at) as ready_moment,
+        max(case when kind = 'state' or found_ready_at.us <= (select batch.clock_us from batch) then position end)
+            over (partition by sequence_hash, sequence_id, epoch) as ready_up_to,
+        is_accepted and coalesce(found_ready_at.us > (select batch.clock_us from batch), true)
+        and coalesce(position <= last.position, true) as waits
+    from found
+
+),
+
+covering as (
+
+    -- With how many numbers it covers that nothing below it does, of what waits.
+    select
+        *,
+        case
+            when waits then greatest(position - greatest(
+                try_subtract(extras.link.first, 1), ready_up_to,
+                max(case when waits then position end) over (
+                    partition by sequence_hash, sequence_id, epoch order by extras.link.first, arrival_moment
+                    rows between unbounded preceding and 1 preceding
+                )
+            ), 0)
+        end as covers
+    from timed
+
+),
+
+final as (
+
+    select
+        * except (found_ready_at, reason, settles, was_held, by_clock, ready_up_to, waits, covers, released_before, extras),
+        is_accepted or coalesce(reason = 'late', false) as is_first_copy,
+        is_accepted as is_first_real_copy,
+        case when is_accepted then arrival_moment.us end as gap_seen_us,
+        coalesce(
+            extras.release_position,
+            released_before + count(case when found_ready_at is not null then 1 end) over (
+                partition by sequence_hash, sequence_id, epoch order by position, arrival_moment rows between unbounded preceding and current row
+            )
+        ) as release_position,
+        -- What only other algorithms know.
+        false as is_late, false as is_at_threshold, false as is_claimed, cast(0 as bigint) as stand_ins,
+        cast(null as bigint) as gap_deadline_us, cast(null as bigint) as received_below, cast(null as {{ row_type('suspension') }}) as suspension,
+        cast(null as bigint) as session_end_us, cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as previous_accepted,
+        cast(null as {{ row_type('skipped_range') }}) as skipped, cast(null as {{ row_type('skipped_range') }}) as enclosing_range,
+        cast(null as {{ row_type('moment') }}) as previous_ready_moment, cast(null as {{ row_type('moment') }}) as claimed_at,
+        case
+            when kind = 'message' or writes_state then {{ extras_with(link=row_with('extras.link', row_fields().link,
+                reason='reason', settles='settles', covers='covers', was_held='was_held', ranges='case when writes_state then by_clock end'
+            )) }}
+            else extras
+        end as extras
+    from covering
+
+)
+{% else %}
+{{ no_sequences() }}
+{% endif %}
+
+select * from final

@@ -1,0 +1,71 @@
+version: 2
+
+models:
+  - name: int_resequencer__linked_ready_times
+    description: >
+      One row is one entry of a sequence of messages that say themselves what they follow (span_to, previous), and the moment at which it is ready, as the fold of
+      int_resequencer__links_folded has found.
+    columns:
+      - name: is_accepted
+        description: Whether it has left, or can still be released in order.
+      - name: is_first_copy
+        description: Whether it is in line, or came late; other messages repeat what has come.
+      - name: ready_moment
+        description: The moment at which it is ready. Null if it is not in line, or waits for something that nobody knows of yet.
+      - name: release_position
+        description: Its place in the order of release, from 1. Only meaningful once it is ready.
+      - name: extras
+        description: >
+          link, besides what int_resequencer__links_resolved has: reason, why it is bypassed; settles, how many numbers it settles; covers, how many it covers that nothing below it
+          does, of what waits; and beside the anchor the ranges that have been given up and have not come since.
+      - name: writes_state
+        description: Whether it is the first entry of its sequence and epoch. The rows that the ledger has once per sequence are written beside it.
+
+unit_tests:
+  - name: int_resequencer__linked_ready_times__takes_over
+    model: int_resequencer__linked_ready_times
+    description: >
+      Times in microseconds, the clock is 20. found: 1 to 2 is ready at 5; 2 is a repeat; 5 to 8 and 7 to 9 wait, the one ready at 30, the other of 1 number more. carried: ready in an earlier run, and then 3.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: linked, span_to: "##to##"}]
+    given:
+      - input: ref('int_resequencer__current_batch')
+        format: sql
+        rows: |
+          select 20L as clock_us
+      - input: ref('int_resequencer__links_folded')
+        format: sql
+        rows: |
+          select xxhash64(name) as sequence_hash, name as sequence_id, 1L as epoch, named_struct('findings', findings, 'by_clock', array(named_struct('range_start', 3L, 'range_end', 4L, 'state', 'skipped', 'detected_us', 1L, 'blocking_us', 1L))) as found
+          from (
+              select 'found' as name, array(
+                  named_struct('arrival_moment', named_struct('us', cast(1 as bigint), 'ingest', 1L, 'arrived_us', cast(1 as bigint), 'intake', 1L, 'place', cast(1 as bigint)), 'ready_moment', named_struct('us', cast(5 as bigint), 'ingest', 1L, 'arrived_us', cast(5 as bigint), 'intake', 1L, 'place', cast(5 as bigint)), 'reason', cast(null as string), 'settles', 2L, 'was_held', false),
+                  named_struct('arrival_moment', named_struct('us', cast(2 as bigint), 'ingest', 1L, 'arrived_us', cast(2 as bigint), 'intake', 1L, 'place', cast(2 as bigint)), 'ready_moment', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'reason', 'duplicate', 'settles', 0L, 'was_held', false),
+                  named_struct('arrival_moment', named_struct('us', cast(3 as bigint), 'ingest', 1L, 'arrived_us', cast(3 as bigint), 'intake', 1L, 'place', cast(3 as bigint)), 'ready_moment', named_struct('us', cast(30 as bigint), 'ingest', 1L, 'arrived_us', cast(30 as bigint), 'intake', 1L, 'place', cast(30 as bigint)), 'reason', cast(null as string), 'settles', 0L, 'was_held', false)
+              ) as findings
+          ) as found
+      - input: ref('int_resequencer__start_delayed')
+        format: sql
+        rows: |
+          select
+              'linked' as algorithm, true as is_orderable, 'message' as kind, xxhash64(name) as sequence_hash, name as sequence_id, 1L as epoch, cast(position as bigint) as position, 1L as start_position,
+              true as is_eligible, cast(null as bigint) as deadline_us, cast(null as bigint) as descending_sort_key, 0L as released_before, named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
+              cast(null as struct<position: bigint>) as last, cast(null as {% raw %}{{ row_type('skipped_range') }}{% endraw %}) as skipped,
+              from_json(to_json(named_struct(
+                  'ready_moment', case when name = 'carried' and at = 1 then named_struct('us', 1L, 'ingest', 1L, 'arrived_us', 1L, 'intake', 1L, 'place', 1L) end,
+                  'release_position', case when name = 'carried' and at = 1 then 4L end, 'link', named_struct('linked_by', 'span_to', 'first', cast(first as bigint), 'needs', cast(first - 1 as bigint))
+              )), '{% raw %}{{ row_type('extras') }}{% endraw %}') as extras
+          from values
+              ('found', 2, 1, 1), ('found', 2, 2, 2), ('found', 8, 5, 3), ('found', 9, 7, 4), ('carried', 2, 1, 1), ('carried', 3, 3, 2)
+              as starting (name, position, first, at)
+    expect:
+      format: dict
+      rows:
+        - {sequence_id: found, arrival_moment: 'struct(1, 1, 1, 1, 1)', is_accepted: true, is_first_copy: true, writes_state: true, ready_moment: 'struct(5, 1, 5, 1, 5)', release_position: 1}
+        - {sequence_id: found, arrival_moment: 'struct(2, 1, 2, 1, 2)', is_accepted: false, is_first_copy: false, writes_state: false, ready_moment: null, release_position: 1}
+        - {sequence_id: found, arrival_moment: 'struct(3, 1, 3, 1, 3)', is_accepted: true, is_first_copy: true, writes_state: false, ready_moment: 'struct(30, 1, 30, 1, 30)', release_position: 2}
+        - {sequence_id: found, arrival_moment: 'struct(4, 1, 4, 1, 4)', is_accepted: true, is_first_copy: true, writes_state: false, ready_moment: null, release_position: 2}
+        - {sequence_id: carried, arrival_moment: 'struct(1, 1, 1, 1, 1)', is_accepted: false, is_first_copy: false, writes_state: true, ready_moment: 'struct(1, 1, 1, 1, 1)', release_position: 4}
+        - {sequence_id: carried, arrival_moment: 'struct(2, 1, 2, 1, 2)', is_accepted: true, is_first_copy: true, writes_state: false, ready_moment: null, release_position: 0}

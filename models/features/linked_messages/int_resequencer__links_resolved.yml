@@ -1,0 +1,50 @@
+version: 2
+
+models:
+  - name: int_resequencer__links_resolved
+    description: >
+      One row is one entry. A message that covers several numbers (span_to) stands at the last of them, and what a message has to follow (span_to, previous) is known.
+    columns:
+      - name: position
+        description: Of a message that covers several numbers, the last of them; else as it was.
+      - name: extras
+        description: >
+          link, of a message that says what it follows: first, the first number that it covers, and needs, the number up to which all has to have left or been given up
+          before it follows. Null, it follows whatever has left.
+
+unit_tests:
+  - name: int_resequencer__links_resolved__reaches
+    model: int_resequencer__links_resolved
+    description: >
+      spans: 4 to 6. wraps (at 16): 14 to 1, which is 17. points: 7 follows 4, and the start, 1, follows nothing, whatever it names. counts_down: read in the mirror. plain: as it was.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: linked, span_to: "##to##"}]
+    given:
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select
+              name as order_group, case when name = 'plain' then null when name in ('points', 'counts_down') then 'previous' else 'span_to' end as linked_by,
+              case when name = 'wraps' then 16L end as wrap_at, 0L as wrap_to, name = 'counts_down' as is_descending
+          from values ('spans'), ('wraps'), ('points'), ('counts_down'), ('plain') as groups (name)
+      - input: ref('int_resequencer__drops_applied')
+        format: sql
+        rows: |
+          select
+              order_group, 'message' as kind, cast(position as bigint) as position, 1L as start_position, named_struct('linked_number', cast(linked_number as bigint)) as message,
+              {% raw %}{{ row_of('extras') }}{% endraw %} as extras
+          from values
+              ('spans', 4, 6), ('wraps', 14, 1), ('points', 7, 4), ('points', 1, 0), ('counts_down', -8, 9), ('plain', 3, null)
+              as entries (order_group, position, linked_number)
+    expect:
+      format: csv
+      rows: |
+        order_group,position
+        spans,6
+        wraps,17
+        points,7
+        points,1
+        counts_down,-8
+        plain,3

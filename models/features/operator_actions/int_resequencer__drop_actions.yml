@@ -1,0 +1,50 @@
+version: 2
+
+models:
+  - name: int_resequencer__drop_actions
+    description: >
+      Actions that throw away what waits (drop). One row is one action of a sequence whose keys are whole numbers and whose order group follows actions, with the positions that it is about.
+    columns:
+      - name: sequence_hash
+        description: Hash of order group and sequence id.
+      - name: sequence_id
+        description: The sequence id.
+      - name: arrival_moment
+        description: The moment at which it counts, as of an arrival.
+      - name: from_position
+        description: The lowest position it is about.
+      - name: to_position
+        description: The highest position it is about; below from_position if no number on the grid lies between.
+
+unit_tests:
+  - name: int_resequencer__drop_actions__positions
+    model: int_resequencer__drop_actions
+    description: >
+      tens: numbers 3, 13, 23 are positions 0, 1, 2. down: counts down, and is read in the mirror. one: a single number. texts: keys without whole numbers have no positions.
+      What is later than the clock, faulty or another action is left out.
+    given:
+      - input: ref('int_resequencer__outcomes_and_actions')
+        format: sql
+        rows: |
+          select
+              'action' as kind, order_group, 's' as sequence_id, named_struct('action', action, 'from_number', from_number, 'to_number', to_number) as record, coalesce(why = 'later', false) as is_later,
+              case when why = 'faulty' then named_struct('reason', 'r', 'detail', 'd') end as fault, named_struct('us', 1L) as moment
+          from values
+              ('tens', 'drop', '3', '14', null), ('tens', 'drop', '4', '22', null), ('tens', 'drop', '1', '2', null), ('down', 'drop', '4', '6', null), ('one', 'drop', '7', null, null),
+              ('texts', 'drop', '7', null, null), ('one', 'drop', '7', null, 'later'), ('one', 'drop', '7', null, 'faulty'), ('one', 'skip', '7', null, null)
+              as reported (order_group, action, from_number, to_number, why)
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select order_group, cast(null as string) as linked_by, cast(null as bigint) as max_gap, cast(null as bigint) as max_stand_ins,
+              true as delivers, order_group = 'texts' as is_ranked, order_group = 'down' as is_descending, cast(start_number as bigint) as start_number, cast(step as bigint) as step
+          from values ('tens', 3, 10), ('down', -9, 1), ('one', 1, 1), ('texts', null, 1) as order_groups (order_group, start_number, step)
+    expect:
+      format: csv
+      rows: |
+        sequence_id,from_position,to_position
+        s,0,1
+        s,1,1
+        s,0,-1
+        s,-7,-5
+        s,7,7

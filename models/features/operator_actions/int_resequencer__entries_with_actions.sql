@@ -1,0 +1,93 @@
+{{ config(materialized='ephemeral') }}
+
+{#- What operators and senders add: numbers that will not come (skip, gap_fill), and sequences that begin again (reset). -#}
+-- depends_on: {{ ref('int_resequencer__current_batch') }}
+-- depends_on: {{ ref('int_resequencer__skip_actions') }}
+-- depends_on: {{ ref('int_resequencer__close_and_reset_actions') }}
+{%- set batch = current_batch() %}
+
+with entries as (
+
+    select * from {{ ref('int_resequencer__entries_unioned') }}
+
+),
+
+{% if _fills() or has_action('reset') %}
+filled as (
+
+    select * from {{ ref('int_resequencer__skip_actions') }}
+
+),
+
+ends_and_resets as (
+
+    select * from {{ ref('int_resequencer__close_and_reset_actions') }}
+
+),
+
+added as (
+
+    select * from entries
+    union all
+    select
+        'fill' as kind,
+        true as is_new,
+        order_group,
+        sequence_id,
+        null as epoch,
+        number,
+        null as key_value,
+        arrival_moment,
+        null as rejection_outlet,
+        null as message,
+        {{ row_of('extras', filled_by='filled_by', was_met='false') }} as extras
+    from filled
+    union all
+    select
+        'state' as kind,
+        false as is_new,
+        order_group,
+        sequence_id,
+        null as epoch,
+        null as number,
+        null as key_value,
+        arrival_moment,
+        null as rejection_outlet,
+        null as message,
+        {{ row_of('extras', state=initial_state('begins_at', arrived_us='arrival_moment.us')) }} as extras
+    from ends_and_resets
+    where action = 'reset'
+
+),
+
+begun as (
+
+    -- One row per entry, with when its sequence began.
+    select
+        *,
+        min(
+            case
+                when kind = 'state' and arrival_moment is null then {{ moment_of_timer('-9223372036854775808') }}
+                when kind = 'message' and rejection_outlet is null then arrival_moment
+            end
+        ) over (partition by order_group, sequence_id) as began_at
+    from added
+
+),
+
+final as (
+
+    -- What has not begun has no number to fill, and no epoch to end.
+    select * except (began_at) from begun
+    where kind in ('message', 'range', 'claim', 'left') or (kind = 'state' and arrival_moment is null) or began_at < arrival_moment
+
+)
+{% else %}
+final as (
+
+    select * from entries
+
+)
+{% endif %}
+
+select * from final

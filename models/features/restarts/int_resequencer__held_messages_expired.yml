@@ -1,0 +1,39 @@
+version: 2
+
+models:
+  - name: int_resequencer__held_messages_expired
+    description: >
+      One row is one entry. Where an epoch ends because its sender begins again (restart), what it holds as a whole (hold) is given up; all else it held has left by then.
+    columns:
+      - name: is_given_up
+        description: Whether its epoch ended before it left.
+      - name: ended_by
+        description: What ended its epoch, where that gave it up; otherwise null, or what int_resequencer__deliveries_applied says.
+
+unit_tests:
+  - name: int_resequencer__held_messages_expired__gives_up
+    model: int_resequencer__held_messages_expired
+    description: >
+      Its epoch ends at 5. held: it would leave at 9. left: it has left at 4. waits: nobody knows when it would leave. single: not held as a whole. stays: its epoch goes on.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: restarts, hold: whole_sequence, restart: {repeat: true}}]
+    given:
+      - input: ref('int_resequencer__deliveries_applied')
+        format: sql
+        rows: |
+          select
+              'message' as kind, name as sequence_id, name <> 'single' as holds_whole, true as is_queued, false as is_given_up, true as is_released, true as is_ready, cast(null as string) as ended_by, cast(null as bigint) as ended_us,
+              case when at is not null then named_struct('us', cast(at as bigint), 'place', 1L) end as release_moment,
+              named_struct('ends_at', case when name <> 'stays' then named_struct('us', 5L, 'place', 1L) end) as extras
+          from values ('held', 9), ('left', 4), ('waits', null), ('single', 5), ('stays', 9) as delivered (name, at)
+    expect:
+      format: csv
+      rows: |
+        sequence_id,is_given_up,is_released,is_ready,ended_by,ended_us
+        held,true,false,false,restart,5
+        left,false,true,true,,
+        waits,true,false,false,restart,5
+        single,false,true,true,,
+        stays,false,true,true,,

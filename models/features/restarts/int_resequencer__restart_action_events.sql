@@ -1,0 +1,54 @@
+{{ config(materialized='ephemeral') }}
+
+{#- For the fold of int_resequencer__restarts_folded: what operators do with sequences or with what waits in them, and what ends a silence. -#}
+-- depends_on: {{ ref('int_resequencer__activity_events') }}
+with ends_and_resets as (
+
+    select * from {{ ref('int_resequencer__close_and_reset_actions') }}
+
+),
+
+drops as (
+
+    select * from {{ ref('int_resequencer__drop_actions') }}
+
+),
+
+actions as (
+
+    -- One row per action; and where sequences expire, one per sequence with all that is reported of it.
+    select
+        sequence_hash,
+        array({{ event('arrival_moment', 'action', position_of('begins_at')) }}) as events,
+        cast(null as array<string>) as failing
+    from ends_and_resets
+    union all
+    select
+        sequence_hash,
+        array({{ event('arrival_moment', "'drop'", 'from_position', to_position='to_position') }}) as events,
+        null as failing
+    from drops
+    {% if has_mode('expire_us') %}
+    union all
+    select
+        sequence_hash,
+        transform(events, one -> {{ event('one.arrival_moment', 'one.action', 'null', of_message='one.subject') }}) as events,
+        failing
+    from {{ ref('int_resequencer__activity_events') }}
+    {% endif %}
+
+),
+
+final as (
+
+    -- One row per sequence that operators act on, or of which something is reported.
+    select
+        sequence_hash,
+        array_sort(flatten(collect_list(events))) as events,
+        max(failing) as failing
+    from actions
+    group by sequence_hash
+
+)
+
+select * from final

@@ -1,0 +1,47 @@
+version: 2
+
+models:
+  - name: int_resequencer__restart_action_events
+    description: >
+      One row is one sequence that operators end (terminate, close), begin again (reset) or drop messages of, or that expires and of which something is reported; with all that as int_resequencer__restarts_folded reads it.
+    columns:
+      - name: sequence_hash
+        description: Hash of the order group and the sequence id.
+      - name: events
+        description: Each action and each report that ends a silence, in order (row event).
+      - name: failing
+        description: Its messages of earlier runs whose failure is not settled; null if there are none.
+
+unit_tests:
+  - name: int_resequencer__restart_action_events__gathers
+    model: int_resequencer__restart_action_events
+    description: >
+      both: is reset to 7, after 3 to 4 have been dropped; and its message m has failed, as f had before.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: restarts, restart: {forward: 5}, expire_after: 1s}]
+    given:
+      - input: ref('int_resequencer__activity_events')
+        format: sql
+        rows: |
+          select
+              1L as sequence_hash, array('f') as failing,
+              array(named_struct('arrival_moment', named_struct('us', 7L, 'ingest', 1L, 'arrived_us', 7L, 'intake', 1L, 'place', 7L), 'action', 'failing', 'subject', 'm')) as events
+      - input: ref('int_resequencer__close_and_reset_actions')
+        format: sql
+        rows: |
+          select 1L as sequence_hash, 'both' as sequence_id, 'reset' as action, 7L as begins_at, 1L as step, named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L) as arrival_moment
+      - input: ref('int_resequencer__drop_actions')
+        format: sql
+        rows: |
+          select 1L as sequence_hash, 'both' as sequence_id, named_struct('us', 5L, 'ingest', 1L, 'arrived_us', 5L, 'intake', 1L, 'place', 5L) as arrival_moment, 3L as from_position, 4L as to_position
+    expect:
+      format: dict
+      rows:
+        - sequence_hash: 1
+          failing: 'array("f")'
+          events: >-
+            array(struct(struct(5, 1, 5, 1, 5), "drop", 3, null, null, null, null, 4, 0, null, null, struct(5, 1, 5, 1, 5), null, null, null, null, null, null),
+            struct(struct(6, 1, 6, 1, 6), "reset", 7, null, null, null, null, null, 0, null, null, struct(6, 1, 6, 1, 6), null, null, null, null, null, null),
+            struct(struct(7, 1, 7, 1, 7), "failing", null, null, null, null, null, null, 0, null, "m", struct(7, 1, 7, 1, 7), null, null, null, null, null, null))

@@ -1,0 +1,125 @@
+{{ config(materialized='ephemeral') }}
+
+{#- What the fold of int_resequencer__restarts_folded goes over. Where no ruleset asks for it, nothing reads it. -#}
+-- depends_on: {{ ref('int_resequencer__numbers_unwrapped') }}, {{ ref('int_resequencer__order_groups') }}
+-- depends_on: {{ ref('int_resequencer__restart_action_events') }}, {{ ref('int_resequencer__current_batch') }}
+{% if has_mode('follows') %}
+with batch as (
+
+    select {{ moment_after('clock_us') }} as by_the_clock
+    from {{ ref('int_resequencer__current_batch') }}
+
+),
+
+entries as (
+
+    -- One row per entry of a sequence whose messages are read one after the other, with its newest epoch of earlier runs. Which entries
+    -- those are is asked behind the windows: before them Spark would take the question to the records, with all of the decoding in it.
+    select
+        entries.*,
+        struct(order_groups.*) as rules,
+        order_groups.step,
+        case when entries.kind = 'message' then xxhash64(entries.message.body) end as body_hash,
+        case
+            when entries.kind = 'message' and order_groups.linked_by = 'span_to'
+                then {{ last_covered('entries.position', 'entries.message.linked_number') }} - entries.position
+            else 0
+        end as width,
+        case
+            when order_groups.linked_by = 'previous' then {{ as_published('entries.message.linked_number', 'order_groups.') }}
+        end as previous,
+        max(case when entries.is_orderable and entries.rejected_as is null then entries.epoch end)
+            over (partition by entries.sequence_hash, entries.sequence_id) as newest_epoch,
+        max(case when entries.is_orderable and entries.rejected_as is null and entries.kind = 'state' and entries.arrival_moment is null then entries.epoch end)
+            over (partition by entries.sequence_hash, entries.sequence_id) as newest_state
+    from {{ ref('int_resequencer__numbers_unwrapped') }} as entries
+    inner join {{ ref('int_resequencer__order_groups') }} as order_groups
+        on entries.order_group = order_groups.order_group and order_groups.follows
+
+),
+
+gathered as (
+
+    select
+        sequence_hash,
+        sequence_id,
+        any_value(rules) as rules,
+        coalesce(max(newest_epoch), 1) as newest_epoch,
+        -- Of keys with holes (previous) a total says nothing: it counts messages.
+        collect_list(
+            case
+                when kind in ('message', 'fill') and epoch is null then {{ event(
+                    'arrival_moment', 'kind', 'position', 'deadline_us', 'message.is_last', "if(rules.linked_by = 'previous', null, message.sequence_total)", 'body_hash',
+                    width='width', previous='previous', judged_as="case when extras.is_candidate then 'candidate' end"
+                ) }}
+            end
+        ) as events,
+        collect_list(case when kind in ('message', 'fill') and epoch = newest_epoch then {{ as_held('', 'position', 'arrival_moment.us') }} end)
+            as held,
+        collect_list(case when kind = 'range' and epoch = newest_epoch then struct(skipped.range_start, skipped.range_end) end) as missing,
+        max(case when kind = 'state' and arrival_moment is null and epoch = newest_state then struct(position, extras.state, last.position as last_position) end) as stored,
+        coalesce(max(epoch is not null), false) as has_begun
+    from entries
+    where is_orderable and rejected_as is null
+    group by sequence_hash, sequence_id
+
+),
+
+numbered as (
+
+    select
+        gathered.* except (events),
+        concat(
+            gathered.events, coalesce(acting.events, array()),
+            array({{ event('batch.by_the_clock', "'clock'", 'null') }})
+        ) as events,
+        coalesce(acting.failing, array()) as failing
+    from gathered
+    cross join batch
+    left join {{ ref('int_resequencer__restart_action_events') }} as acting on gathered.sequence_hash = acting.sequence_hash
+    where size(gathered.events) > 0 or size(acting.events) > 0
+
+),
+
+final as (
+
+    -- One row per sequence for which something has arrived, or was reported or asked: what has, in order, and where it stands (row comparison).
+    select
+        sequence_hash,
+        sequence_id,
+        newest_epoch,
+        rules,
+        array_sort(events) as events,
+        cast(struct(
+            stored.position,
+            stored.last_position,
+            held,
+            array(),
+            array(),
+            coalesce({{ position_of('stored.state.begins_at', 'rules.step') }}, rules.start_position),
+            case
+                when rules.restarts or rules.max_gap is not null
+                    then {{ capped(position_of("coalesce(stored.state.reference, case when stored.state.arrived_us is null then stored.state.highest_received end)", 'rules.step'), 'stored.last_position') }}
+                else stored.state.newest_number
+            end,
+            coalesce(stored.state.closed_us, case when stored.position >= stored.last_position then stored.state.threshold_released_us end),
+            has_begun,
+            coalesce(stored.state.gate.last_activity_us, stored.state.updated_us),
+            stored.state.arrived_us,
+            case
+                when rules.reopen_after_us is null then array()
+                else transform(filter(held, waiting -> waiting.body_hash is not null), waiting -> waiting.position)
+            end,
+            case when stored.state.closed_us is null then stored.position else {{ position_of('stored.state.highest_received', 'rules.step') }} end,
+            missing,
+            null, null, null,
+            failing
+        ) as {{ row_type('comparison') }}) as before
+    from numbered
+
+)
+{% else %}
+{{ no_sequences() }}
+{% endif %}
+
+select * from final

@@ -1,0 +1,66 @@
+version: 2
+
+models:
+  - name: int_resequencer__restart_events
+    description: >
+      One row is one sequence whose messages are read one after the other and for which something new has arrived, or was reported or asked: what has, in order, and where it stands before that.
+      int_resequencer__restarts_folded goes over it.
+    columns:
+      - name: sequence_hash
+        description: Hash of the order group and the sequence id.
+      - name: sequence_id
+        description: The sequence id.
+      - name: newest_epoch
+        description: The newest epoch of earlier runs, 1 before the first.
+      - name: rules
+        description: What its rulesets say (int_resequencer__order_groups).
+      - name: events
+        description: In order, each new message, number that is filled, action, report that ends a silence, and last the clock (row event).
+      - name: before
+        description: How it stands before them (row comparison).
+
+unit_tests:
+  - name: int_resequencer__restart_events__gathers
+    model: int_resequencer__restart_events
+    description: >
+      Start 1. carried: epoch 2 has threshold 2, is compared with 4, and holds 4; 5 is new. idle: nothing is new. acted: it is reset to 7.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: restarts, restart: {forward: 5}}]
+    given:
+      - input: ref('int_resequencer__current_batch')
+        format: sql
+        rows: |
+          select 9L as clock_us
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select 'restarts' as order_group, true as follows, true as restarts, cast(null as bigint) as max_gap, cast(null as bigint) as reopen_after_us, 1L as step, 1L as start_position,
+              cast(null as string) as linked_by, false as is_descending, cast(null as bigint) as wrap_at, 0L as wrap_to
+      - input: ref('int_resequencer__restart_action_events')
+        format: sql
+        rows: |
+          select xxhash64('acted') as sequence_hash, cast(null as array<string>) as failing, array({% raw %}{{ event("named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L)", "'reset'", '7L') }}{% endraw %}) as events
+      - input: ref('int_resequencer__numbers_unwrapped')
+        format: sql
+        rows: |
+          select
+              kind, true as is_orderable, xxhash64(name) as sequence_hash, name as sequence_id, 'restarts' as order_group, cast(epoch as bigint) as epoch, cast(position as bigint) as position, cast(null as string) as rejected_as,
+              case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end as arrival_moment,
+              cast(at + 10 as bigint) as deadline_us, named_struct('is_last', false, 'sequence_total', cast(null as bigint), 'body', cast(null as string), 'linked_number', cast(null as bigint)) as message,
+              named_struct('range_start', 1L, 'range_end', 1L) as skipped,
+              named_struct('position', cast(null as bigint)) as last,
+              named_struct('is_candidate', false, 'state', named_struct(
+                  'begins_at', cast(null as bigint), 'reference', 4L, 'highest_received', 4L, 'newest_number', cast(null as bigint), 'closed_us', cast(null as bigint), 'threshold_released_us', 3L,
+                  'gate', named_struct('last_activity_us', cast(null as bigint)), 'updated_us', 4L, 'arrived_us', 4L
+              )) as extras
+          from values
+              ('carried', 'state', 2, 2, null), ('carried', 'message', 2, 4, 4), ('carried', 'message', null, 5, 5), ('idle', 'state', 1, 2, null),
+              ('acted', 'state', 1, 2, null), ('acted', 'state', null, null, 6)
+              as entries (name, kind, epoch, position, at)
+    expect:
+      format: dict
+      rows:
+        - {sequence_id: carried, newest_epoch: 2, events: 'array(struct(struct(5, 1, 5, 1, 5), "message", 5, 15, false, null, 42, null, 0, null, null, struct(5, 1, 5, 1, 5), null, null, null, null, null, null), struct(struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), "clock", null, null, null, null, null, null, 0, null, null, struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), null, null, null, null, null, null))'}
+        - {sequence_id: acted, newest_epoch: 1, events: 'array(struct(struct(6, 1, 6, 1, 6), "reset", 7, null, null, null, null, null, 0, null, null, struct(6, 1, 6, 1, 6), null, null, null, null, null, null), struct(struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), "clock", null, null, null, null, null, null, 0, null, null, struct(9, 9223372036854775807, 9223372036854775807, 9223372036854775807, 9223372036854775807), null, null, null, null, null, null))'}

@@ -1,0 +1,45 @@
+version: 2
+
+models:
+  - name: int_resequencer__restart_states_added
+    description: >
+      One row is one entry, as int_resequencer__restarts_applied has it, or the state that an epoch begins with because its sender begins again (restart). With start: auto
+      all below the number that opened it counts as passed over, and there is a range that says so.
+    columns:
+      - name: epoch
+        description: 1, and one more each time the sequence began again; null of sequences that are not followed.
+      - name: stands_again
+        description: Whether it is the state of a sequence that is followed; int_resequencer__epochs_assigned keeps those.
+
+unit_tests:
+  - name: int_resequencer__restart_states_added__adds_states
+    model: int_resequencer__restart_states_added
+    description: >
+      fixed: the message 9 opens an epoch, which begins with a state. auto: likewise, and what is below 9 counts as passed over. plain: nothing opens.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: restarts, restart: {forward: 5}}]
+    given:
+      - input: ref('int_resequencer__restarts_applied')
+        format: sql
+        rows: |
+          select
+              'message' as kind, true as follows, cast(null as bigint) as epoch_before, 1L as newest_epoch, array() as openings, true as is_orderable, true as is_new, name as sequence_id,
+              2L as epoch, case when name <> 'plain' then named_struct('opened_by', 'restart', 'begins_at', 9L) end as opening,
+              named_struct('us', 5L, 'ingest', 1L, 'arrived_us', 5L, 'intake', 1L, 'place', 5L) as original_arrival, named_struct('us', 5L, 'ingest', 1L, 'arrived_us', 5L, 'intake', 1L, 'place', 5L) as arrival_moment,
+              cast(null as struct<position: bigint>) as compared_with, false as holds_whole, cast(null as bigint) as within_us, 1L as step, case when name <> 'auto' then 1L end as start_number, case when name <> 'auto' then 1L end as start_position,
+              case when name = 'plain' then named_struct('us', 8L, 'ingest', 1L, 'arrived_us', 8L, 'intake', 1L, 'place', 8L) end as ends_at,
+              9L as position, 9L as sequence_number, cast(null as bigint) as deadline_us, '' as dedupe_id, cast(null as string) as rejected_as,
+              cast(null as struct<range_start: bigint, range_end: bigint, state: string, detected_us: bigint, blocking_us: bigint>) as skipped,
+              named_struct('body', 'b') as message, {% raw %}{{ row_of('extras') }}{% endraw %} as extras
+          from values ('fixed'), ('auto'), ('plain') as placed (name)
+    expect:
+      format: dict
+      rows:
+        - {sequence_id: fixed, kind: message, position: 9, is_new: true, stands_again: false, skipped: null}
+        - {sequence_id: fixed, kind: state, position: null, is_new: false, stands_again: true, skipped: null}
+        - {sequence_id: auto, kind: message, position: 9, is_new: true, stands_again: false, skipped: null}
+        - {sequence_id: auto, kind: state, position: 8, is_new: false, stands_again: true, skipped: null}
+        - {sequence_id: auto, kind: range, position: -9223372036854775808, is_new: false, stands_again: false, skipped: 'struct(-9223372036854775808L, 8, "unasked", null, null)'}
+        - {sequence_id: plain, kind: message, position: 9, is_new: true, stands_again: false, skipped: null}

@@ -1,0 +1,63 @@
+version: 2
+
+models:
+  - name: int_resequencer__restarts_applied
+    description: >
+      One row is one entry, with what int_resequencer__restarts_folded has found of it: its epoch, where a counter has got to, the moment at which it counts as having come,
+      and when its epoch ends because its sender begins again. Entries of other sequences are as they were.
+    columns:
+      - name: epoch
+        description: 1, and one more each time the sequence began again; null of sequences that are not followed. What waits to be confirmed stands behind all epochs.
+      - name: arrival_moment
+        description: The moment at which it counts as having come; original_arrival is the moment at which it arrived.
+      - name: opening
+        description: The epoch that opens with it, or null.
+      - name: compared_with
+        description: Of the newest epoch of a sequence whose numbers are compared, the position that they are compared with after this batch. Else null.
+      - name: ends_at
+        description: When its epoch ends because its sender begins again, or null.
+
+unit_tests:
+  - name: int_resequencer__restarts_applied__counts
+    model: int_resequencer__restarts_applied
+    description: >
+      again: the candidate of 2 is confirmed at 5, and opens epoch 3, whereby epoch 2 ends. waits: to be confirmed. others: not followed.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: restarts, restart: {forward: 5}}]
+    given:
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select order_group, order_group = 'restarts' as follows, order_group = 'restarts' as restarts, cast(null as bigint) as max_gap, false as holds_whole, cast(null as bigint) as within_us, 1L as step, 1L as start_number, cast(null as bigint) as wrap_at
+          from values ('restarts'), ('others') as order_groups (order_group)
+      - input: ref('int_resequencer__restarts_folded')
+        format: sql
+        rows: |
+          select 1L as sequence_hash, name as sequence_id, 2L as newest_epoch, cast(found as struct<
+              openings: array<struct<opened_at: {% raw %}{{ row_type('moment') }}{% endraw %}, begins_at: bigint, opened_by: string>>,
+              placed: array<struct<arrival_moment: {% raw %}{{ row_type('moment') }}{% endraw %}, moved_to: {% raw %}{{ row_type('moment') }}{% endraw %}, number: bigint, rejected_as: string>>, reference: bigint
+          >) as found
+          from values
+              ('again', struct(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), array(struct(struct(2, 1, 2, 1, 20), struct(5, 1, 5, 1, 49), 9, null)), 10)),
+              ('waits', struct(slice(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), 1, 0), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, 'awaiting_confirmation')), 1))
+              as restarts (name, found)
+      - input: ref('int_resequencer__numbers_unwrapped')
+        format: sql
+        rows: |
+          select
+              'message' as kind, true as is_orderable, 1L as sequence_hash, name as sequence_id, case name when 'others' then name else 'restarts' end as order_group, cast(epoch as bigint) as epoch,
+              cast(position as bigint) as position, cast(position as bigint) as sequence_number, cast(at + 10 as bigint) as deadline_us, cast(null as string) as rejected_as,
+              named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(10 * at as bigint)) as arrival_moment
+          from values
+              ('again', 2, 3, 1), ('again', null, 9, 2), ('again', null, 10, 5), ('waits', null, 9, 2), ('others', null, 1, 1)
+              as entries (name, epoch, position, at)
+    expect:
+      format: dict
+      rows:
+        - {sequence_id: again, position: 3, epoch: 2, is_orderable: true, rejected_as: null, deadline_us: 11, ends_at: 'struct(5, 1, 5, 1, 49)', compared_with: null}
+        - {sequence_id: again, position: 9, epoch: 3, is_orderable: true, rejected_as: null, deadline_us: 15, ends_at: null, compared_with: 'struct(10)'}
+        - {sequence_id: again, position: 10, epoch: 3, is_orderable: true, rejected_as: null, deadline_us: 15, ends_at: null, compared_with: 'struct(10)'}
+        - {sequence_id: waits, position: 9, epoch: 4611686018427387904, is_orderable: false, rejected_as: awaiting_confirmation, deadline_us: 12, ends_at: null, compared_with: null}
+        - {sequence_id: others, position: 1, epoch: null, is_orderable: true, rejected_as: null, deadline_us: 11, ends_at: null, compared_with: null}

@@ -1,0 +1,87 @@
+{{ config(materialized='ephemeral') }}
+
+{#-
+    Dynamic sessions (session_timeout): hold everything, and release it sorted once nothing has come for so long (sliding), or so long
+    after the first message (tumbling). Nothing is late: there is no threshold between sessions.
+-#}
+with numbered as (
+
+    select * from {{ ref('int_resequencer__session_windows_assigned') }}
+
+),
+
+ended as (
+
+    -- With when its session ends, and whether its key (and id) came before in it.
+    select
+        *,
+        case
+            when not in_session then null
+            when is_tumbling then session_starts[session - 1] + session_us
+            else max(active_us) over whole_session + session_us
+        end as session_end_us,
+        lag(struct(position, dedupe_id)) over by_key as earlier
+    from numbered
+    window
+        whole_session as (
+            partition by sequence_hash, sequence_id, epoch, algorithm, session order by position, dedupe_id, arrival_moment
+            rows between unbounded preceding and unbounded following
+        ),
+        by_key as (partition by sequence_hash, sequence_id, epoch, algorithm, session order by position, dedupe_id, arrival_moment)
+
+),
+
+judged as (
+
+    -- One row per entry, with whether it is the first of its key (and id) in its session.
+    select
+        *,
+        is_eligible and earlier is distinct from struct(position, dedupe_id) as is_first_copy
+    from ended
+
+),
+
+final as (
+
+    -- A session leaves when it ends: the lowest key first, equal keys in order of arrival.
+    select
+        * except (
+            deadline_us, descending_sort_key, released_before, session_us, is_tumbling, session_starts, in_session, active_us, begins, session, earlier,
+            extras
+        ),
+        extras,
+        is_first_copy as is_first_real_copy,
+        false as is_late,
+        cast(null as bigint) as gap_deadline_us,
+        case when reveals_gaps then arrival_moment.us end as gap_seen_us,
+        is_first_copy as is_accepted,
+        cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as previous_accepted,
+        cast(null as bigint) as received_below,
+        cast(null as {{ row_type('skipped_range') }}) as enclosing_range,
+        case
+            when extras.ready_moment is not null then extras.ready_moment
+            when is_first_copy then {{ moment_of_timer('session_end_us') }}
+        end as ready_moment,
+        cast(null as {{ row_type('moment') }}) as previous_ready_moment,
+        cast(null as {{ row_type('suspension') }}) as suspension,
+        cast(0 as bigint) as stand_ins,
+        row_number() over by_number = 1 and is_orderable as writes_state,
+        -- A message that waits for its tick has its position already, and released_before counts it.
+        coalesce(
+            extras.release_position,
+            released_before + count(case when is_first_copy and extras.release_position is null then 1 end) over in_order
+        ) as release_position,
+        false as is_at_threshold,
+        cast(null as {{ row_type('moment') }}) as claimed_at,
+        false as is_claimed
+    from judged
+    window
+        by_number as (partition by sequence_hash, sequence_id, epoch, algorithm order by session, position, arrival_moment),
+        in_order as (
+            partition by sequence_hash, sequence_id, epoch, algorithm order by session, position, arrival_moment
+            rows between unbounded preceding and current row
+        )
+
+)
+
+select * from final

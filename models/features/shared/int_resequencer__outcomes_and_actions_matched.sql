@@ -1,0 +1,142 @@
+{{ config(materialized='ephemeral') }}
+
+{#- Each delivery and action with the sequence it is about, and of a delivery the message, or with what is wrong with it. -#}
+with reported as (
+
+    select * from {{ ref('int_resequencer__outcomes_and_actions') }}
+
+),
+
+entries as (
+
+    select * from {{ ref('int_resequencer__entries_positioned') }}
+
+),
+
+carried as (
+
+    select * from {{ ref('int_resequencer__carried_forward') }}
+
+),
+
+resent as (
+
+    select * from {{ ref('int_resequencer__resend_targets') }}
+
+),
+
+standing as (
+
+    -- One row per message that may still hear of its delivery.
+    select
+        entries.message.message_id,
+        entries.order_group,
+        entries.sequence_hash,
+        entries.arrival_moment,
+        entries.sequence_number as number
+    from entries
+    inner join {{ ref('int_resequencer__order_groups') }} as order_groups
+        on entries.order_group = order_groups.order_group and order_groups.is_reported
+    where entries.kind = 'message' and entries.is_orderable
+    union all
+    select
+        attempt.message_id,
+        order_group,
+        xxhash64(order_group, sequence_id) as sequence_hash,
+        {{ carried_moment('attempt') }} as arrival_moment,
+        attempt.number
+    from carried
+    where disposition in ('flight', 'course') and attempt.course.sent is not null
+    union all
+    select
+        message_id,
+        order_group,
+        xxhash64(order_group, sequence_id) as sequence_hash,
+        {{ carried_moment('resent') }} as arrival_moment,
+        number
+    from resent
+
+),
+
+candidates as (
+
+    select
+        message_id,
+        collect_list(struct(number, arrival_moment, sequence_hash, order_group)) as messages
+    from standing
+    group by message_id
+
+),
+
+named as (
+
+    -- With the messages of its id that had come by then, the sequence it names, and how often that id had been delivered before.
+    -- A message that arrives at the very time of the outcome has come, unless only a later run took it in.
+    select
+        reported.*,
+        filter(
+            candidates.messages,
+            one -> coalesce(one.order_group = reported.named_group, true) and (
+                one.arrival_moment < reported.moment
+                or (one.arrival_moment.us = reported.at_us and coalesce(one.arrival_moment.ingest < reported.late_from_ingest, true))
+            )
+        ) as messages,
+        case when reported.order_group is not null then xxhash64(reported.order_group, reported.sequence_id) end as named_key,
+        count(case when reported.record.outcome = 'delivered' then 1 end) over of_message as delivered_before
+    from reported
+    left join candidates on reported.kind = 'delivery' and reported.fault is null and reported.record.message_id = candidates.message_id
+    window of_message as (
+        partition by reported.record.message_id, coalesce(reported.named_group, candidates.messages[0].order_group)
+        order by reported.moment asc rows between unbounded preceding and 1 preceding
+    )
+
+),
+
+found as (
+
+    -- In the sequence it names or to which one of this id had come last; of several the first not delivered before.
+    select
+        * except (messages),
+        case
+            when size(messages) = 1
+                then case when coalesce(messages[0].sequence_hash = named_key, true) then messages[0] end
+            when size(messages) > 1 then element_at(transform(
+                array(array_sort(filter(
+                    messages, one -> one.sequence_hash = coalesce(named_key, array_max(transform(
+                        messages, other -> struct(other.arrival_moment, other.sequence_hash)
+                    )).sequence_hash)
+                ))), found -> try_element_at(found, cast(greatest(least(delivered_before + 1, size(found)), 1) as int))
+            ), 1)
+        end as message
+    from named
+
+),
+
+final as (
+
+    -- moment: an outcome at the time of its message's arrival counts after all arrivals of that time, and before what was reported late.
+    select
+        * except (fault, message, named_key, named_group, delivered_before, late_from_ingest, moment),
+        case
+            when message.arrival_moment > found.moment
+                then named_struct(
+                    'us', at_us, 'ingest', 4611686018427387903, 'arrived_us', found.moment.arrived_us, 'intake', intake, 'place', place
+                )
+            else found.moment
+        end as moment,
+        case when fault is null then coalesce(message.sequence_hash, named_key) end as sequence_hash,
+        message.arrival_moment.intake as message_intake,
+        message.arrival_moment.place as message_place,
+        message.order_group as message_group,
+        message.number as message_number,
+        case when fault is not null then fault.reason when kind = 'delivery' and message is null then 'unknown_message' end as reason,
+        case
+            when fault is not null then fault.detail
+            when kind = 'delivery' and message is null
+                then concat('no message ', record.message_id, ' has arrived by then and is held, or waits for an outcome')
+        end as detail
+    from found
+
+)
+
+select * from final

@@ -1,0 +1,25 @@
+{{ config(materialized='ephemeral') }}
+
+with verdicts as (
+
+    select * from {{ ref('int_resequencer__verdicts') }}
+
+),
+
+final as (
+
+    -- One row per key of which only the order is known: the ids of the messages that were ready with it. At the threshold a repeat is
+    -- recognized by them.
+    select
+        sequence_hash,
+        sequence_id,
+        epoch,
+        position,
+        collect_set(message.message_id) as message_ids
+    from verdicts
+    where algorithm = 'sorted' and kind = 'message' and is_ready and {{ ('sorted' in algorithms()) | tojson }}
+    group by sequence_hash, sequence_id, epoch, position
+
+)
+
+select * from final

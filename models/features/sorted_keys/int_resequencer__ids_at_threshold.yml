@@ -1,0 +1,46 @@
+version: 2
+
+models:
+  - name: int_resequencer__ids_at_threshold
+    description: >
+      One row is one key of a sequence of whose keys only the order is known, with the ids of the messages that are ready with it.
+      At the threshold they tell a repeat from another message of the same key. No rows where no order group needs them.
+    columns:
+      - name: sequence_hash
+        description: Hash of the order group and the sequence id.
+      - name: sequence_id
+        description: The sequence id.
+      - name: epoch
+        description: 1, and one more each time the sequence began again.
+      - name: position
+        description: The key, as a position.
+      - name: message_ids
+        description: The ids, in no particular order.
+
+unit_tests:
+  - name: int_resequencer__ids_at_threshold__of_ready_messages
+    model: int_resequencer__ids_at_threshold
+    description: Only messages that are ready count, each id once, and only those of keys of which the order alone is known.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: readings, key_type: long, bake_time: 10s}]
+    given:
+      - input: ref('int_resequencer__verdicts')
+        format: sql
+        rows: |
+          select 1L as sequence_hash, 'g' as sequence_id, 1L as epoch, algorithm, kind, cast(position as bigint) as position, is_ready, named_struct('message_id', id) as message
+          from values
+              ('sorted', 'message', 4, true, 'a'),
+              ('sorted', 'message', 4, true, 'a'),
+              ('sorted', 'message', 4, false, 'b'),
+              ('sorted', 'message', 5, true, 'c'),
+              ('sorted', 'claim', 5, true, 'd'),
+              ('contiguous', 'message', 6, true, 'e')
+              as verdicts (algorithm, kind, position, is_ready, id)
+    expect:
+      format: csv
+      rows: |
+        sequence_hash,sequence_id,epoch,position,message_ids
+        1,g,1,4,"array(""a"")"
+        1,g,1,5,"array(""c"")"

@@ -1,0 +1,55 @@
+version: 2
+
+models:
+  - name: int_resequencer__message_ids_deduplicated
+    description: >
+      One row is one thing that takes part. Of a message whose id has come within unique_ids, in its order group, it says so (repeats_id): it is a duplicate, whatever its key.
+      That of one whose id is new says that it is to be remembered (is_first_of_id).
+    columns:
+      - name: order_group
+        description: The order group it belongs to.
+      - name: kind
+        description: What it is, such as message, state or range.
+
+unit_tests:
+  - name: int_resequencer__message_ids_deduplicated__finds_repeats
+    model: int_resequencer__message_ids_deduplicated
+    description: >
+      Ids are unique for 10. a comes at 1, 10 and 11, in two sequences: the second is a repeat, the third the first of the next 10. b came at 5 in batch 1, and again at 9. c waits to be
+      confirmed, and has been asked before. others: nothing is unique.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: unique, unique_ids: 10ms}]
+      macros:
+        ledger_relation: >
+          (select 1L as batch_group, 'batch' as disposition, cast(null as string) as order_group, cast(null as string) as message_id, cast(null as timestamp) as effective_arrived_at, named_struct('clock', timestamp_micros(7)) as batch
+           union all select 1L, 'seen', 'unique', 'b', timestamp_micros(5), null)
+    given:
+      - input: ref('int_resequencer__current_batch')
+        format: sql
+        rows: |
+          select 20L as clock_us, 1L as previous, 7L as previous_clock_us
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select order_group, case when order_group = 'unique' then 10L end as unique_us from values ('unique'), ('others') as order_groups (order_group)
+      - input: ref('int_resequencer__entries_with_actions')
+        format: sql
+        rows: |
+          select
+              'message' as kind, true as is_new, case id when 'o' then 'others' else 'unique' end as order_group, name as sequence_id, cast(null as string) as rejection_outlet,
+              named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
+              named_struct('message_id', id) as message, {% raw %}{{ row_of('extras', is_first_of_id="case when id = 'c' then false end") }}{% endraw %} as extras
+          from values ('s', 'a', 1), ('t', 'a', 10), ('s', 'a', 11), ('s', 'b', 9), ('s', 'c', 2), ('s', 'o', 1), ('s', 'o', 2)
+              as entries (name, id, at)
+    expect:
+      format: dict
+      rows:
+        - {sequence_id: s, arrival_moment: 'struct(1, 1, 1, 1, 1)', repeats_id: false}
+        - {sequence_id: t, arrival_moment: 'struct(10, 1, 10, 1, 10)', repeats_id: true}
+        - {sequence_id: s, arrival_moment: 'struct(11, 1, 11, 1, 11)', repeats_id: false}
+        - {sequence_id: s, arrival_moment: 'struct(9, 1, 9, 1, 9)', repeats_id: true}
+        - {sequence_id: s, arrival_moment: 'struct(2, 1, 2, 1, 2)', repeats_id: false}
+        - {sequence_id: s, arrival_moment: 'struct(1, 1, 1, 1, 1)', repeats_id: false}
+        - {sequence_id: s, arrival_moment: 'struct(2, 1, 2, 1, 2)', repeats_id: false}

@@ -1,0 +1,83 @@
+version: 2
+
+models:
+  - name: int_resequencer__late_message_delays
+    description: >
+      One row is one late message, and by how much it was late: late_by_ms(k) = came(k) − first release of the highest number released by then.
+      Only sequences in which something was late in this batch are put in order.
+    columns:
+      - name: sequence_hash
+        description: The hash of its sequence.
+      - name: epoch
+        description: Its epoch.
+      - name: intake
+        description: The ingest position of the message.
+      - name: place
+        description: Its place in that ingest. Both say which message it is; of a table's rows that are equal in every column they are equal, too.
+      - name: was_gap_filled
+        description: Whether it is the first that came for a number that an operator had filled.
+      - name: late_by_ms
+        description: Milliseconds. Null for what an operator had filled, and if nothing of a held sequence had left.
+
+unit_tests:
+  - name: int_resequencer__late_message_delays__by_how_much
+    model: int_resequencer__late_message_delays
+    description: >
+      Times in milliseconds. highest: 5 leaves at 10, 9 at 20 and 12 at 30; what is late at 25 is so by 5. equal: 5 left at 10 and another 5 at 20; the first counts.
+      threshold: 7 was released at 4 in an earlier run. claims: a claim at 8 is a threshold, too. filled: by null. whole: a held sequence left at 10; unfinished: nothing of it has left; by_itself: it leaves by what is late (its last flag), just before it;
+      behind_last: what was held turned out to be behind the last number.
+      on_time: no late message, so none of its rows. twice: of two equal rows of a table, one.
+    given:
+      - input: ref('int_resequencer__verdicts')
+        format: sql
+        rows: |
+          select
+              true as is_orderable, 1L as sequence_hash, name as sequence_id, 1L as epoch, kind, reason, case when reason = 'late' then 'bypass' when name = 'behind_last' then 'bypass' when kind = 'message' then 'released' end as verdict,
+              'contiguous' as algorithm, cast(position as bigint) as position,
+              named_struct('us', cast(at * 1000 as bigint), 'intake', name, 'place', position) as arrival_moment,
+              named_struct('us', cast(leaves * 1000 as bigint), 'intake', name, 'place', position) as release_moment, name in ('whole', 'unfinished') as holds_whole, leaves is not null or name = 'unfinished' as is_ready,
+              leaves is not null and name <> 'whole' as is_released, name = 'filled' and reason is not null as was_gap_filled,
+              named_struct('state', case when kind = 'state' then named_struct('threshold_released_us', 4000L, 'left_threshold', cast(null as bigint)) end) as extras
+          from values
+              ('highest', 'message', null, 5, 1, 10),
+              ('highest', 'message', null, 9, 1, 20),
+              ('highest', 'message', null, 12, 1, 30),
+              ('highest', 'message', 'late', 3, 25, null),
+              ('equal', 'message', null, 5, 1, 10),
+              ('equal', 'message', null, 5, 1, 20),
+              ('equal', 'message', 'late', 3, 25, null),
+              ('threshold', 'state', null, 7, null, null),
+              ('threshold', 'message', 'late', 3, 25, null),
+              ('claims', 'message', null, 5, 1, 10),
+              ('claims', 'claim', null, 6, 8, null),
+              ('claims', 'message', 'late', 3, 25, null),
+              ('filled', 'message', null, 5, 1, 10),
+              ('filled', 'message', 'late', 4, 25, null),
+              ('whole', 'state', null, 7, null, null),
+              ('whole', 'message', null, 9, 1, 10),
+              ('whole', 'message', 'late', 4, 25, null),
+              ('unfinished', 'message', null, 9, 1, null),
+              ('unfinished', 'message', 'late', 4, 25, null),
+              ('by_itself', 'message', null, 9, 25, 25),
+              ('behind_last', 'message', null, 9, 1, 10),
+              ('behind_last', 'message', 'late', 4, 25, null),
+              ('by_itself', 'message', 'late', 9, 25, null),
+              ('on_time', 'message', null, 5, 1, 10),
+              ('twice', 'message', null, 5, 1, 10),
+              ('twice', 'message', 'late', 3, 25, null),
+              ('twice', 'message', 'late', 3, 25, null)
+              as verdicts (name, kind, reason, position, at, leaves)
+    expect:
+      format: csv
+      rows: |
+        intake,place,late_by_ms
+        highest,3,5
+        equal,3,15
+        threshold,3,21
+        claims,3,17
+        filled,4,
+        whole,4,15
+        unfinished,4,
+        by_itself,9,0
+        behind_last,4,
+        twice,3,15

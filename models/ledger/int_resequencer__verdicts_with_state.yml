@@ -1,0 +1,76 @@
+version: 2
+
+models:
+  - name: int_resequencer__verdicts_with_state
+    description: One row is one entry with its verdict, beside how its sequence stands after this batch where that is still to be said of it. What is not ordered, and a message that is released or bypassed, stands beside nothing.
+    columns:
+      - name: state
+        description: The state of its sequence (row sequence_state). Null, as are all that follow, for what stands beside nothing.
+      - name: ranges
+        description: The skipped ranges of its sequence.
+      - name: came_now
+        description: Positions in skipped ranges of its sequence that have arrived after all in this batch.
+      - name: has_changed
+        description: Whether anything new has arrived for its sequence, or anything was decided.
+      - name: pending_count
+        description: How many messages of its sequence are held.
+      - name: waiting_count
+        description: How many of them are ready, and wait for a heartbeat only.
+      - name: begins_at
+        description: The number at which its sequence begins. Null with start auto.
+      - name: next_number
+        description: The number expected next, as published.
+      - name: last_text
+        description: The last number or key of its sequence, as published.
+      - name: threshold_value
+        description: The key of the threshold, where keys are values. Null elsewhere.
+      - name: last_value
+        description: The last key, where keys are values. Null elsewhere.
+      - name: is_descending
+        description: Whether its sequence counts down.
+      - name: step
+        description: The distance of its numbers.
+      - name: start_number
+        description: The number at which the sequences of its order group begin. Null with start auto.
+      - name: ttl_us
+        description: How long a claim is remembered, in microseconds. Null without claims.
+
+unit_tests:
+  - name: int_resequencer__verdicts_with_state__beside_its_sequence
+    model: int_resequencer__verdicts_with_state
+    description: Each entry finds its own epoch; what is not ordered finds none, nor does what has left, unless it is its sequence's anchor, is no message, or has stand-ins. The values of keys are there for keys that are values only.
+    given:
+      - input: ref('int_resequencer__verdicts')
+        format: sql
+        rows: |
+          select
+              id, id <> 'beside' as is_orderable, 1L as sequence_hash, name as sequence_id, cast(epoch as bigint) as epoch, id = 'anchor' as writes_state,
+              case when id = 'claim' then 'claim' else 'message' end as kind, case when id = 'claim' then null else verdict end as verdict,
+              case when id = 'stood' then 1 else 0 end as stand_ins
+          from values
+              ('first', 'numbers', 1, 'pending'), ('second', 'numbers', 2, 'failure'), ('beside', 'numbers', 1, 'pending'), ('word', 'words', 1, 'pending'),
+              ('anchor', 'numbers', 2, 'bypass'), ('stood', 'numbers', 2, 'released'), ('claim', 'numbers', 2, null),
+              ('left', 'numbers', 2, 'released'), ('passed', 'numbers', 2, 'bypass')
+              as verdicts (id, name, epoch, verdict)
+      - input: ref('int_resequencer__sequence_states_with_gaps')
+        format: sql
+        rows: |
+          select
+              1L as sequence_hash, name as sequence_id, cast(epoch as bigint) as epoch, named_struct('threshold', epoch) as state, array(epoch) as ranges, array(cast(epoch as bigint)) as came_after_all,
+              true as has_changed, 2 as pending_count, 1 as waiting_count, 1L as begins_at, 5L as next_number, '9' as last_text,
+              name = 'words' as is_ranked, named_struct('key_value', 'c') as top, cast(null as string) as last_key_value, 'd' as before_last_key_value,
+              false as is_descending, 1L as step, 1L as start_number, cast(null as bigint) as ttl_us
+          from values ('numbers', 1), ('numbers', 2), ('words', 1) as states (name, epoch)
+    expect:
+      format: csv
+      rows: |
+        id,state,ranges,came_now,pending_count,waiting_count,next_number,last_text,threshold_value,last_value
+        first,struct(1),array(1),array(1),2,1,5,9,,
+        second,struct(2),array(2),array(2),2,1,5,9,,
+        beside,,,,,,,,,
+        word,struct(1),array(1),array(1),2,1,5,9,c,d
+        anchor,struct(2),array(2),array(2),2,1,5,9,,
+        stood,struct(2),array(2),array(2),2,1,5,9,,
+        claim,struct(2),array(2),array(2),2,1,5,9,,
+        left,,,,,,,,,
+        passed,,,,,,,,,

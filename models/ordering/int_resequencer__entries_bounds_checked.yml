@@ -1,0 +1,96 @@
+version: 2
+
+models:
+  - name: int_resequencer__entries_bounds_checked
+    description: >
+      One row is one entry, with what is known of its sequence, and whether it takes part in the ordering.
+      A message takes no part if its number is below the start (before_start), if it announces another last number than the first that was announced,
+      or two (last_conflict), or if its number is above the last and it arrived once that was announced (after_last).
+      What takes no part makes nothing late, and is nobody's first. What is above the last number bakes nothing, unless it had baked before that was announced.
+    columns:
+      - name: descending_sort_key
+        description: Its position, by which the sequence is read from above. Null at the highest bigint, above which nothing can stand.
+      - name: threshold
+        description: The position of the highest release of earlier runs. Null before the first.
+      - name: released_before
+        description: The last release position of earlier runs, 0 before the first.
+      - name: last
+        description: "The last number: position, and known_at, the moment at which it was announced. The first announcement wins. Null if there is none."
+      - name: rejected_as
+        description: Why it takes no part, as a reason (before_start, last_conflict, after_last, claimed). Null if nothing is against it.
+      - name: is_eligible
+        description: Whether it takes part in the ordering, as a message or a fill.
+      - name: deadline_us
+        description: When it has baked, in microseconds since 1970. Null if it never does.
+      - name: reveals_gaps
+        description: Whether it is a message that shows that its number, and all below it, are to be expected.
+
+unit_tests:
+  - name: int_resequencer__entries_bounds_checked__who_takes_part
+    model: int_resequencer__entries_bounds_checked
+    description: >
+      Times in microseconds, bake time 10, start 1. announced: 3 is the last from 1 on; 2 says 5 and is a conflict, 4 is too late, 5 was held before and bakes
+      no more; a flag and a total that disagree announce nothing; 0 is below the start and announces nothing, either. had_baked: 9 had baked before 3 was announced.
+      total: three numbers from the start. carried: threshold, place and last number of earlier runs. fills take part, and
+      show nothing. sessions: last flags and starts mean nothing. beside: what is not ordered. claimed: rejected before.
+    given:
+      - input: ref('int_resequencer__links_resolved')
+        format: sql
+        rows: |
+          select
+              case name when 'sessions' then 'sessions' else 'contiguous' end as algorithm, 1L as sequence_hash, name as sequence_id, 1L as epoch,
+              name <> 'beside' as is_orderable, kind, cast(position as bigint) as position, '' as dedupe_id, 1L as start_position,
+              named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
+              case when kind = 'message' then cast(at + 10 as bigint) end as deadline_us,
+              named_struct('is_last', is_last, 'sequence_total', cast(total as bigint)) as message,
+              case when name = 'claimed' then 'claimed' end as rejected_as,
+              case when kind = 'state' then named_struct(
+                  'state', named_struct('last_position', 3L)
+              ) end as extras,
+              case when kind = 'state' and name = 'carried' then named_struct(
+                  'position', 8L, 'known_at', named_struct('us', 2L, 'ingest', 1L, 'arrived_us', 2L, 'intake', 1L, 'place', 2L)
+              ) end as last
+          from values
+              ('announced', 'message', 5, 0, null, null),
+              ('announced', 'message', 3, 1, true, null),
+              ('announced', 'message', 2, 2, null, 5),
+              ('announced', 'message', 4, 3, null, null),
+              ('announced', 'message', 1, 4, null, null),
+              ('disagrees', 'message', 7, 0, true, 8),
+              ('disagrees', 'message', 0, 1, true, null),
+              ('disagrees', 'message', 8, 2, null, null),
+              ('had_baked', 'message', 9, 0, null, null),
+              ('had_baked', 'message', 3, 10, true, null),
+              ('total', 'message', 1, 0, null, 3),
+              ('total', 'message', 4, 1, null, null),
+              ('carried', 'state', 5, null, null, null),
+              ('carried', 'message', 9, 20, true, null),
+              ('fills', 'fill', 2, 20, null, null),
+              ('sessions', 'message', 0, 1, true, null),
+              ('sessions', 'message', 5, 2, null, null),
+              ('beside', 'message', 5, 1, true, null),
+              ('claimed', 'message', 5, 1, null, null)
+              as entries (name, kind, position, at, is_last, total)
+    expect:
+      format: csv
+      rows: |
+        sequence_id,kind,position,descending_sort_key,threshold,released_before,last,rejected_as,is_eligible,deadline_us,reveals_gaps
+        announced,message,5,5,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,,false
+        announced,message,3,3,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,11,true
+        announced,message,2,2,,0,"struct(3, struct(1, 1, 1, 1, 1))",last_conflict,false,,false
+        announced,message,4,4,,0,"struct(3, struct(1, 1, 1, 1, 1))",after_last,false,,false
+        announced,message,1,1,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,14,true
+        disagrees,message,7,7,,0,,last_conflict,false,,false
+        disagrees,message,0,0,,0,,before_start,false,,false
+        disagrees,message,8,8,,0,,,true,12,true
+        had_baked,message,9,9,,0,"struct(3, struct(10, 1, 10, 1, 10))",,true,10,true
+        had_baked,message,3,3,,0,"struct(3, struct(10, 1, 10, 1, 10))",,true,20,true
+        total,message,1,1,,0,"struct(3, struct(0, 1, 0, 1, 0))",,true,10,true
+        total,message,4,4,,0,"struct(3, struct(0, 1, 0, 1, 0))",after_last,false,,false
+        carried,state,5,5,5,3,"struct(8, struct(2, 1, 2, 1, 2))",,false,,false
+        carried,message,9,9,5,3,"struct(8, struct(2, 1, 2, 1, 2))",last_conflict,false,,false
+        fills,fill,2,2,,0,,,true,,false
+        sessions,message,0,0,,0,,,true,11,true
+        sessions,message,5,5,,0,,,true,12,true
+        beside,message,5,5,,0,,,false,11,false
+        claimed,message,5,5,,0,,claimed,false,,false

@@ -1,0 +1,99 @@
+version: 2
+
+models:
+  - name: int_resequencer__entries_positioned
+    description: >
+      One row is one entry: a thing that takes part in this batch, with its sequence, its position and the time at which it has baked.
+      Neighbouring numbers have neighbouring positions: position = number div step, rounded down. A number that counts down is mirrored.
+      What is rejected, or later than the clock, is not ordered, and stands in a sequence by itself.
+    columns:
+      - name: algorithm
+        description: Which step says when it is ready. What is not ordered takes the first that the project uses.
+      - name: sequence_hash
+        description: Hash of the order group and the sequence id, by which rows are divided. It is faster than the text alone, and ties are broken by sequence_id.
+      - name: is_orderable
+        description: Whether it takes part in a sequence.
+      - name: sequence_number
+        description: Its number as it is ordered. Null for states and ranges, and for keys that are values.
+      - name: position
+        description: Its place among the numbers of its step. Null for keys that are values.
+      - name: start_position
+        description: The position at which its sequence begins. Null with start auto, and where numbers may have gaps.
+      - name: deadline_us
+        description: When it has baked, in microseconds since 1970, its effective arrival + the bake time. Null if it never does, or is no message.
+      - name: dedupe_id
+        description: >
+          What tells it from another message of its key: empty for numbers, of which each belongs to one message; the message id;
+          or that and its place, if repeats are messages of their own.
+      - name: last
+        description: Of a state the last number, as a position, and the moment at which it was announced. Null if none is known, and for other kinds.
+      - name: skipped
+        description: Of a range its bounds, as positions. Null for other kinds.
+      - name: rejected_as
+        description: Always null here. Later steps say why a message takes no part.
+
+unit_tests:
+  - name: int_resequencer__entries_positioned__positions
+    model: int_resequencer__entries_positioned
+    description: >
+      Clock 100. tens: numbers in steps of ten, rounded down below 0 as well. down: 8 is mirrored to -9. readings: the message id tells messages of one key apart,
+      and so does the place where repeats are released. Not ordered: rejected, later than the clock. A state has its last number, and a range its bounds, as positions.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__rulesets: [{name: tens, start: 10, step: 10}, {name: readings, key_type: long, bake_time: 10s}]
+    given:
+      - input: ref('int_resequencer__current_batch')
+        format: sql
+        rows: |
+          select 100L as clock_us
+      - input: ref('int_resequencer__order_groups')
+        format: sql
+        rows: |
+          select
+              order_group, order_group = 'down' as is_descending, order_group in ('tens', 'down') as is_unique, order_group = 'repeats' as releases_repeats,
+              case when order_group in ('tens', 'down') then 'contiguous' else 'sorted' end as algorithm, cast(step as bigint) as step,
+              cast(start as bigint) as start_number, cast(start as bigint) div step as start_position, cast(bake as bigint) as bake_us
+          from values ('tens', 10, 10, null), ('down', 1, -9, 7), ('readings', 1, null, 5), ('repeats', 1, null, 5) as order_groups (order_group, step, start, bake)
+      - input: ref('int_resequencer__claims_added')
+        format: sql
+        rows: |
+          select
+              kind, order_group, 'g' as sequence_id, 1L as epoch, true as is_new, false as repeats_id, cast(number as bigint) as number, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value,
+              case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 2L, 'place', 3L) end as arrival_moment,
+              outlet as rejection_outlet, named_struct('message_id', 'm', 'ruleset', 'orders') as message,
+              named_struct(
+                  'state', case when kind = 'state' then named_struct(
+                      'last_us', 4L, 'last_ingest', 1L, 'last_arrived_us', 4L, 'last_intake', 2L, 'last_place', 3L, 'last_number', 90L
+                  ) end,
+                  'skipped', case when kind = 'range' then from_json('{"range_start": 30, "range_end": 50, "state": "skipped"}', '{% raw %}{{ row_type('skipped_range') }}{% endraw %}') end, 'baking_since_us', cast(null as bigint)
+              ) as extras
+          from values
+              ('message', 'tens', 30, 100, null),
+              ('message', 'tens', 29, 100, null),
+              ('message', 'tens', -1, 100, null),
+              ('state', 'tens', 20, null, null),
+              ('range', 'tens', 30, null, null),
+              ('message', 'tens', 40, 101, null),
+              ('message', 'tens', 50, 100, 'failure'),
+              ('message', 'down', 8, 100, null),
+              ('state', 'down', -5, null, null),
+              ('message', 'readings', 7, 100, null),
+              ('claim', 'readings', 7, 100, null),
+              ('message', 'repeats', 7, 100, null)
+              as entries (kind, order_group, number, at, outlet)
+    expect:
+      format: dict
+      rows:
+        - {order_group: tens, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: 30, position: 3, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
+        - {order_group: tens, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: 29, position: 2, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
+        - {order_group: tens, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: -1, position: -1, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
+        - {order_group: tens, kind: state, is_orderable: true, algorithm: contiguous, sequence_number: null, position: 2, start_position: 1, deadline_us: null, dedupe_id: "", last: 'struct(9, struct(4, 1, 4, 2, 3))', skipped: null}
+        - {order_group: tens, kind: range, is_orderable: true, algorithm: contiguous, sequence_number: null, position: 3, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: 'struct(3, 5, "skipped", null, null)'}
+        - {order_group: tens, kind: message, is_orderable: false, algorithm: contiguous, sequence_number: 40, position: 4, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
+        - {order_group: tens, kind: message, is_orderable: false, algorithm: contiguous, sequence_number: 50, position: 5, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
+        - {order_group: down, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: 8, position: -9, start_position: -9, deadline_us: 107, dedupe_id: "", last: null, skipped: null}
+        - {order_group: down, kind: state, is_orderable: true, algorithm: contiguous, sequence_number: null, position: -5, start_position: -9, deadline_us: null, dedupe_id: "", last: 'struct(90, struct(4, 1, 4, 2, 3))', skipped: null}
+        - {order_group: readings, kind: message, is_orderable: true, algorithm: sorted, sequence_number: 7, position: 7, start_position: null, deadline_us: 105, dedupe_id: m, last: null, skipped: null}
+        - {order_group: readings, kind: claim, is_orderable: true, algorithm: sorted, sequence_number: 7, position: 7, start_position: null, deadline_us: null, dedupe_id: "", last: null, skipped: null}
+        - {order_group: repeats, kind: message, is_orderable: true, algorithm: sorted, sequence_number: 7, position: 7, start_position: null, deadline_us: 105, dedupe_id: m 2 3, last: null, skipped: null}

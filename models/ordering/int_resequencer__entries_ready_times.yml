@@ -1,0 +1,106 @@
+version: 2
+
+models:
+  - name: int_resequencer__entries_ready_times
+    description: >
+      One row is one entry of a sequence whose numbers have no gaps, and the moment at which it is ready.
+      An island is a run of consecutive numbers in line. The head island begins with the number expected.
+      ready(k) is, in the head island, the latest arrival over the island up to k;
+      in any other island the later of that and the moment at which the start of the island has baked: max( min{ bakes_j : k_j ≥ island start }, max of came over the island up to k ).
+      An entry that was ready in an earlier run keeps its moment and its place.
+    columns:
+      - name: writes_state
+        description: Whether it is the first entry of its sequence and epoch. The rows that the ledger has once per sequence are written beside it.
+      - name: place_in_line
+        description: How many messages stand in line up to it, with the stand-ins before them.
+      - name: previous_accepted
+        description: "What stands in line just below its number: position, kind and the hash of its body (null for a fill). Null if nothing does."
+      - name: received_below
+        description: The highest number below it that arrived for the first time in this run, above the threshold. Null if there is none.
+      - name: enclosing_range
+        description: The skipped range of earlier runs that begins at or below it, the nearest one. Null if there is none.
+      - name: ready_moment
+        description: The moment at which it is ready. Null if it is not in line, or if it waits for ever for what is missing below it.
+      - name: previous_ready_moment
+        description: The moment at which what stands in line just below it is ready. Null if nothing does, or if that waits for ever.
+      - name: release_position
+        description: Its place in the order of release, from 1. Only meaningful once it is ready.
+      - name: is_at_threshold
+        description: Always false here. A number is released once, so nothing more is released at the threshold.
+      - name: claimed_at
+        description: Always null here. Claims are for keys of which only the order is known.
+      - name: is_claimed
+        description: Always false here.
+      - name: session_end_us
+        description: Always null here. Only sessions end.
+
+unit_tests:
+  - name: int_resequencer__entries_ready_times__islands
+    model: int_resequencer__entries_ready_times
+    description: >
+      Times in microseconds, start 1. head: each message is ready when all below it have arrived.
+      gap: the island 3 to 5 begins above a gap that bakes at 12, so 3 is ready then, and 4 and 5 once 4 has arrived; 9 never bakes.
+      A late 6 is not in line, but what is below it is known. fill: a fill stands in line without taking a place, 3 brings two stand-ins.
+      goes_on: threshold 5, three released before. auto: without a start the first island bakes, too.
+      carried: ready in an earlier run. covered: a number that was skipped falls into the nearest range.
+    given:
+      - input: ref('int_resequencer__stand_ins_counted')
+        format: sql
+        rows: |
+          select
+              'contiguous' as algorithm, 1L as sequence_hash, name as sequence_id, 1L as epoch, true as is_orderable, kind, cast(position as bigint) as position,
+              named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
+              kind in ('message', 'fill') as is_first_copy, in_line as is_accepted, cast(baked as bigint) as gap_deadline_us, cast(stand_ins as bigint) as stand_ins,
+              {% raw %}{{ moment_of_timer('cast(baked as bigint)') }}{% endraw %} as gap_deadline,
+              cast(threshold as bigint) as threshold, case when name <> 'auto' then 1L end as start_position, cast(before as bigint) as released_before,
+              named_struct('body', cast(null as string)) as message,
+              case when kind = 'range' then named_struct(
+                  'range_start', cast(position as bigint), 'range_end', cast(position + 1 as bigint), 'state', cast(null as string), 'detected_us', 1L, 'blocking_us', 1L
+              ) end as skipped,
+              case when name = 'carried' then named_struct(
+                  'ready_moment', named_struct('us', 2L, 'ingest', 1L, 'arrived_us', 2L, 'intake', 1L, 'place', 2L), 'release_position', 7L
+              ) end as extras
+          from values
+              ('head', 'message', 1, 1, true, null, 0, null, 0),
+              ('head', 'message', 2, 5, true, null, 0, null, 0),
+              ('head', 'message', 3, 4, true, null, 0, null, 0),
+              ('gap', 'message', 1, 1, true, 11, 0, null, 0),
+              ('gap', 'message', 3, 2, true, 12, 0, null, 0),
+              ('gap', 'message', 4, 20, true, 25, 0, null, 0),
+              ('gap', 'message', 5, 15, true, 25, 0, null, 0),
+              ('gap', 'message', 6, 40, false, null, 0, null, 0),
+              ('gap', 'message', 9, 30, true, null, 0, null, 0),
+              ('fill', 'message', 1, 1, true, null, 0, null, 0),
+              ('fill', 'fill', 2, 3, true, null, 0, null, 0),
+              ('fill', 'message', 3, 2, true, null, 2, null, 0),
+              ('goes_on', 'message', 6, 9, true, null, 0, 5, 3),
+              ('auto', 'message', 4, 1, true, 11, 0, null, 0),
+              ('carried', 'message', 4, 1, false, null, 0, 4, 7),
+              ('covered', 'range', 2, null, false, null, 0, 9, 4),
+              ('covered', 'range', 6, null, false, null, 0, 9, 4),
+              ('covered', 'message', 3, 50, false, null, 0, 9, 4),
+              ('covered', 'message', 7, 51, false, null, 0, 9, 4)
+              as entries (name, kind, position, at, in_line, baked, stand_ins, threshold, before)
+    expect:
+      format: csv
+      rows: |
+        sequence_id,position,ready_moment,previous_ready_moment,release_position,received_below,enclosing_range,writes_state
+        head,1,"struct(1, 1, 1, 1, 1)",,1,,,true
+        head,2,"struct(5, 1, 5, 1, 5)","struct(1, 1, 1, 1, 1)",2,1,,false
+        head,3,"struct(5, 1, 5, 1, 5)","struct(5, 1, 5, 1, 5)",3,2,,false
+        gap,1,"struct(1, 1, 1, 1, 1)",,1,,,true
+        gap,3,"struct(12, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)","struct(1, 1, 1, 1, 1)",2,1,,false
+        gap,4,"struct(20, 1, 20, 1, 20)","struct(12, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)",3,3,,false
+        gap,5,"struct(20, 1, 20, 1, 20)","struct(20, 1, 20, 1, 20)",4,4,,false
+        gap,6,,"struct(20, 1, 20, 1, 20)",4,5,,false
+        gap,9,,"struct(20, 1, 20, 1, 20)",5,6,,false
+        fill,1,"struct(1, 1, 1, 1, 1)",,1,,,true
+        fill,2,"struct(3, 1, 3, 1, 3)","struct(1, 1, 1, 1, 1)",1,1,,false
+        fill,3,"struct(3, 1, 3, 1, 3)","struct(3, 1, 3, 1, 3)",4,2,,false
+        goes_on,6,"struct(9, 1, 9, 1, 9)",,4,,,true
+        auto,4,"struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)",,1,,,true
+        carried,4,"struct(2, 1, 2, 1, 2)",,7,,,true
+        covered,2,,,4,,,true
+        covered,3,,,4,,"struct(2, 3, null, 1, 1)",false
+        covered,6,,,4,,"struct(2, 3, null, 1, 1)",false
+        covered,7,,,4,,"struct(6, 7, null, 1, 1)",false
