@@ -47,6 +47,9 @@ models:
 unit_tests:
   resequencer:
     +enabled: "{{ var('resequencer__subscriptions', none) is none }}"
+    # A feature's unit tests mock models of other features: dbt test --vars '{resequencer__all_features: true}'
+    features:
+      +enabled: "{{ var('resequencer__all_features', false) and var('resequencer__subscriptions', none) is none }}"
 
 vars:
   # Where messages land. Another place: dbt run --vars '{resequencer__landing: {format: json, path: /lake/in}}'
@@ -101,6 +104,8 @@ vars:
   resequencer__progress_after: 10s
   # Models in Python need the sparksession adapter; without them all the SQL stands.
   resequencer__python_models: true
+  # Every model in models/features is in dbt's graph, for its unit tests and its documentation. No result changes.
+  resequencer__all_features: false
   # Models about history, which an ordinary run does not pay for.
   resequencer__advice: false
   # The stretches of history that advice compares (1h); auto: the longest of 1m to 1d of which there are enough.

@@ -57,3 +57,11 @@ macros:
       - name: number
         type: integer
         description: "Number of the batch."
+
+  - name: arrival_moment
+    docs: {show: false}
+    description: The moment at which a new message arrives.
+    arguments:
+      - name: effective_us
+        type: string
+        description: SQL of its effective arrival, in microseconds since 1970.

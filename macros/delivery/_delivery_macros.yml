@@ -80,9 +80,6 @@ macros:
       - name: failed
         type: dict[string, string]
         description: "Those that change where a failure leaves it unsettled."
-  - name: never
-    docs: {show: false}
-    description: "A moment after all others, as SQL."
   - name: sent_between
     docs: {show: false}
     description: "When a message is sent, as SQL, given what holds up its sequence: once all before it are settled, or when it is ready, or at the end of the stop that falls into."

@@ -4,7 +4,7 @@
         counts down). Of open sequences by the newest batch. `closed`: which rows of closed sequences are read besides, SQL over
         the ledger; by default all, which is history. `newest`: number of the newest batch; looked up when it is read unless given.
     -#}
-{%- set fills, links = _fills(), has_mode('linked_by') %}
+{%- set fills, links = settings().actions is not none and has_mode('delivers'), has_mode('linked_by') %}
 with carried as (
 
     -- Messages that are held, skipped ranges and sequence states of the newest batch; of closed sequences what they left.

@@ -31,7 +31,7 @@
             {{ clock }}
     ) as intakes
         on
-            {% if taken == 'arrivals' -%}
+            {% if taken == 'arrivals' and batch.get('looks_back') -%}
             {{ rows_ }}.found_by = intakes.number
             or {{ rows_ }}.found_by is null and
             {%- endif %}

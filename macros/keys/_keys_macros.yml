@@ -75,3 +75,11 @@ macros:
       - name: of
         type: string
         description: "Prefix of the columns, such as entries. (with the dot); none by default."
+
+  - name: body_hash
+    docs: {show: false}
+    description: The hash by which the bodies of duplicates are compared.
+    arguments:
+      - name: body
+        type: string
+        description: SQL of the body.

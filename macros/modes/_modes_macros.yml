@@ -52,9 +52,6 @@ macros:
       - name: was_held
         type: string
         description: "SQL condition: it was held before it was bypassed."
-  - name: no_sequences
-    docs: {show: false}
-    description: "What stands in place of a step that no ruleset asks for: a relation of sequences without a row, as SQL."
   - name: accepted
     docs: {show: false}
     description: "In the fold of int_resequencer__restarts_folded, the state once the subject has come in its epoch, as SQL."
@@ -142,12 +139,6 @@ macros:
   - name: opened_by
     docs: {show: false}
     description: "In the fold of int_resequencer__restarts_folded, what the subject opens an epoch by: reset, restart, behind, reopen, candidate, or null, as SQL."
-  - name: _fills
-    docs: {show: false}
-    description: "Whether operators or senders say of numbers that they will not arrive; in the ledger, whether they do in this batch."
-  - name: _has_epochs
-    docs: {show: false}
-    description: "Whether sequences may begin again, by themselves or because an operator resets them."
   - name: waiting_with
     docs: {show: false}
     description: "What waits after an event, as SQL within the fold of int_resequencer__drops_folded (an array of the row waiting): in the order of its numbers, up to the last one."

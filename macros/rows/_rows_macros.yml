@@ -81,6 +81,10 @@ macros:
       - name: detail
         type: string
         description: "SQL of what is wrong with a message that was rejected."
+      - name: is_stored
+        type: bool
+        description: Whether the columns are those of a ledger row.
+
   - name: moment_after
     docs: {show: false}
     description: "The moment after everything that happens at a time, as SQL."
@@ -222,3 +226,39 @@ macros:
       - name: row
         type: string
         description: "The name of the row type (row_fields)."
+
+  - name: deadline_moment
+    docs: {show: false}
+    description: An entry's deadline as a moment.
+
+  - name: carried_extras
+    docs: {show: false}
+    description: The extras of an entry that comes from a ledger row.
+
+  - name: new_extras
+    docs: {show: false}
+    description: The extras of a new message.
+
+  - name: occupies_number
+    docs: {show: false}
+    description: Whether an entry takes a number's place in the sequence.
+
+  - name: is_unjudged
+    docs: {show: false}
+    description: Whether a ledger row is a held message that no run has judged.
+
+  - name: waiting_since_us
+    docs: {show: false}
+    description: When a message's bake time begins.
+
+  - name: never
+    docs: {show: false}
+    description: A moment after all others.
+
+  - name: unless_never
+    docs: {show: false}
+    description: A moment, or null in place of never().
+    arguments:
+      - name: moment
+        type: string
+        description: SQL of the moment.

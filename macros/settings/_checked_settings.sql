@@ -61,6 +61,7 @@
         'progress_after_us': duration_us('resequencer__progress_after', var('resequencer__progress_after', '10s')),
         'compile_from': _integer_setting('resequencer__compile_from', var('resequencer__compile_from', 100000), 0),
         'python_models': _boolean_setting('resequencer__python_models', var('resequencer__python_models', true)),
+        'all_features': _boolean_setting('resequencer__all_features', var('resequencer__all_features', false)),
         'advice': _boolean_setting('resequencer__advice', var('resequencer__advice', false)),
         'advice_slice_us': _slice_setting('resequencer__advice_slice', var('resequencer__advice_slice', 'auto')),
     }) -%}

@@ -1,9 +1,9 @@
-{% macro _ruleset_entries() -%}
+{% macro _ruleset_entries(subscriptions=none) -%}
     {#-
         The rulesets before they are checked, with their defaults: those of the vars, or with subscriptions the ordered ones.
         None: one ruleset for everything.
     -#}
-    {%- set rulesets, subscriptions = var('resequencer__rulesets', none), subscription_definitions() -%}
+    {%- set rulesets, subscriptions = var('resequencer__rulesets', none), subscriptions or subscription_definitions() -%}
     {%- if rulesets is not none and subscriptions is not none -%}
         {%- do setting_error('resequencer__rulesets', 'is set together with resequencer__subscriptions', 'leave it out: a subscription with ordered has the fields of a ruleset; or leave resequencer__subscriptions out') -%}
     {%- endif -%}

@@ -647,6 +647,10 @@ macros:
         type: dict[string, any]
         description: "The ruleset as it is written in the vars."
   - name: _ruleset_entries
+    arguments:
+      - name: subscriptions
+        type: optional[list[any]]
+        description: Checked subscriptions, in place of those of this run.
     docs: {show: false}
     description: "The rulesets before they are checked: those of the vars, or with subscriptions the ordered ones. None: one ruleset for everything."
   - name: _rulesets_setting

@@ -38,6 +38,7 @@
         'resequencer__producer',
         'resequencer__resend',
         'resequencer__counter',
+        'resequencer__all_features',
         'resequencer__part_size',
     ]) -%}
 {%- endmacro %}

@@ -329,3 +329,7 @@ macros:
       - name: table
         type: relation
         description: "The table of arrivals."
+
+  - name: entry_dispositions
+    docs: {show: false}
+    description: The carried ledger rows that take part in the ordering.

@@ -13,12 +13,6 @@ ledger as (
 
 ),
 
-closed as (
-
-    select * from {{ ref('int_resequencer__closed_sequences_reloaded') }}
-
-),
-
 final as (
 
     -- One row per entry that the batch before left to this one, as the ledger has it.
@@ -26,8 +20,6 @@ final as (
     where
         batch_group = (select batch.previous from batch)
         and disposition in {{ sql_texts(ledger_dispositions().carried) }}
-    union all
-    select * from closed
 
 )
 

@@ -14,7 +14,7 @@ models:
 unit_tests:
   - name: int_resequencer__carried_forward__of_the_batch_before
     model: int_resequencer__carried_forward
-    description: Only rows that are carried, and only those of the batch before; the touched ones stand beside them.
+    description: Only rows that are carried, and only those of the batch before.
     overrides:
       macros:
         ledger_relation: >
@@ -30,10 +30,6 @@ unit_tests:
         format: sql
         rows: |
           select 7L as number, 6L as previous
-      - input: ref('int_resequencer__closed_sequences_reloaded')
-        format: sql
-        rows: |
-          select 'closed' as disposition, 'touched' as sequence_id, 4L as batch_group
     expect:
       format: csv
       rows: |
@@ -47,4 +43,3 @@ unit_tests:
         flight,a
         course,a
         input,a
-        closed,touched

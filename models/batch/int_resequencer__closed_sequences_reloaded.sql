@@ -2,7 +2,8 @@
 
 {%- set has_closed = current_batch().has_closed %}
 
--- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__new_messages') }}, {{ ref('int_resequencer__outcomes_and_actions') }}
+-- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__new_messages') }}
+{%- set reported = ref('int_resequencer__outcomes_and_actions') if feature_in_use('delivery_tracking') else none %}
 with ledger as (
 
     select * from {{ ledger_relation() }}
@@ -22,11 +23,13 @@ arriving as (
 
 ),
 
+{% if reported %}
 reported as (
 
-    select * from {{ ref('int_resequencer__outcomes_and_actions') }}
+    select * from {{ reported }}
 
 ),
+{% endif %}
 
 touching as (
 
@@ -35,6 +38,7 @@ touching as (
     union all
     select order_group, sequence_id from ledger
     where disposition in ('pending', 'claim') and batch_group = (select batch.previous from batch)
+    {% if reported -%}
     union all
     select order_group, sequence_id from reported
     where kind = 'action' and fault is null
@@ -43,6 +47,7 @@ touching as (
     from ledger
     left semi join reported on ledger.attempt.message_id = reported.record.message_id and reported.kind = 'delivery'
     where ledger.disposition in ('flight', 'course') and ledger.batch_group = (select batch.previous from batch)
+    {%- endif %}
 
 ),
 

@@ -19,6 +19,7 @@ models:
 unit_tests:
   - name: int_resequencer__closed_sequences_reloaded__closed_sequences
     model: int_resequencer__closed_sequences_reloaded
+    config: {enabled: "{{ var('resequencer__all_features', false) and var('resequencer__subscriptions', none) is none }}"}
     description: >
       Something arrives for a, b and c, something waits in d, an action is about f, and a message of g that is followed has been delivered; of e nothing is new, and
       what is reported of h is not followed. a: state and range. b: the newest of two epochs. c: its epoch 2 is open. An action that is faulty touches nothing (e).

@@ -5,7 +5,8 @@
     replaces; a reader finds the newest batch without history, and two runs at once always collide on it. Beside them, of an existing table, the
     rows that were found late (`found`, also by former batches in a rebuild) or too late (`missed`), by their fingerprints.
 -#}
--- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__routed') }}, {{ ref('int_resequencer__lookback_rows') }}
+-- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__routed') }}
+{%- do ref('int_resequencer__lookback_rows') if not execute and feature_enabled('lookback') %}
 {%- set batch = current_batch() %}
 {%- set this_batch -%}
     named_struct(

@@ -31,10 +31,6 @@ unit_tests:
         format: sql
         rows: |
           select 1L as intake where false
-      - input: ref('int_resequencer__lookback_rows')
-        format: sql
-        rows: |
-          select 1L as intake where false
     expect:
       format: csv
       rows: |

@@ -3,7 +3,7 @@
 {#- By how much the late came late: after the release of the highest number that had been released when they came. -#}
 with verdicts as (
 
-    select * from {{ ref('int_resequencer__verdicts') }}
+    select * from {{ ref('int_resequencer__verdicts_with_gaps') }}
     where is_orderable
 
 ),

@@ -28,7 +28,7 @@ unit_tests:
       behind_last: what was held turned out to be behind the last number.
       on_time: no late message, so none of its rows. twice: of two equal rows of a table, one.
     given:
-      - input: ref('int_resequencer__verdicts')
+      - input: ref('int_resequencer__verdicts_with_gaps')
         format: sql
         rows: |
           select

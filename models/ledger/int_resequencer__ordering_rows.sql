@@ -42,7 +42,7 @@ described as (
         case when has_arrival then {{ original_arrival() }}.ingest end as ingest,
         case when has_arrival then {{ original_arrival() }}.intake end as intake,
         case when has_arrival then {{ original_arrival() }}.place end as place,
-        -- What the message says. With subscriptions its body stays in resequencer__arrivals, and message.body is a hash.
+        -- What the message says. With subscriptions its body stays in resequencer__arrivals.
         -- stand_in_contents adds a `when` for each ruleset that says what its stand-ins have.
         case when is_message then message.sort_key end as sort_key,
         case when is_message then message.is_last end as is_last,
@@ -50,10 +50,8 @@ described as (
         case when is_message then message.linked_number end as linked_number,
         case when is_message then message.message_type end as message_type,
         case when is_message then message.properties{{ stand_in_contents('properties') }} end as properties,
-        case
-            when is_message then {{ 'cast(null as string)' if has_subscriptions() else 'message.body' }}{{ stand_in_contents('body') }}
-        end as body,
-        case when is_message then try_cast(message.body as bigint) end as body_hash,
+        case when is_message then message.body{{ stand_in_contents('body') }} end as body,
+        case when is_message then message.body_hash end as body_hash,
         case
             when is_message and verdict = 'failure' and reason not in ('expired', 'dropped') then message.raw_record
             when (is_message and rejection_outlet is not null) or (is_pending and not is_orderable) then message.raw_record

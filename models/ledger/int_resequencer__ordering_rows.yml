@@ -63,7 +63,7 @@ unit_tests:
               ) as extras, named_struct('us', 46L) as replaced_at, 40L as baking_since_us,
               named_struct(
                   'ruleset', 'orders', 'message_id', concat('m', position), 'sort_key', 's', 'arrived_us', 40L, 'is_last', false, 'sequence_total', cast(null as bigint), 'linked_number', cast(null as bigint),
-                  'message_type', cast(null as string), 'properties', cast(null as map<string, string>), 'body', 'b', 'raw_record', 'r',
+                  'message_type', cast(null as string), 'properties', cast(null as map<string, string>), 'body', 'b', 'body_hash', 1L, 'raw_record', 'r',
                   'rejection_reason', cast(null as string), 'rejection_detail', cast(null as string)
               ) as message,
               case when name <> 'fails' then from_json(case when name = 'closed' then '{"closed_us": 60}' else '{}' end, '{% raw %}{{ row_type('sequence_state') }}{% endraw %}') end as state,

@@ -12,7 +12,7 @@ with verdicts as (
         extras.link.covers,
         extras.link.ranges,
         kind = 'message' and (is_eligible or reason is distinct from 'duplicate') as counts
-    from {{ ref('int_resequencer__verdicts') }}
+    from {{ ref('int_resequencer__verdicts_with_gaps') }}
     where is_orderable
 
 ),

@@ -99,7 +99,7 @@ unit_tests:
       ticks: the last number is ready and leaves at a tick. idle: nothing has changed. acted: at 30 a number is said not to come, at 40 a message is dropped.
       What is not ordered is of no sequence.
     given:
-      - input: ref('int_resequencer__verdicts')
+      - input: ref('int_resequencer__verdicts_with_gaps')
         format: sql
         rows: |
           select

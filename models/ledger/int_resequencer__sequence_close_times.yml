@@ -33,6 +33,7 @@ models:
 unit_tests:
   - name: int_resequencer__sequence_close_times__closed
     model: int_resequencer__sequence_close_times
+    config: {enabled: "{{ var('resequencer__all_features', false) and var('resequencer__subscriptions', none) is none }}"}
     description: >
       Clock 100, times in microseconds. open: the last number is not known. closes: the last number, 2, left at 2, and was announced at 8. ticks: it leaves at a tick after the clock. claimed: it was claimed at 50, so the tick is
       60. left_before: an earlier run released it at 9. whole: one of its messages waits for a tick. steps: numbers 10, 20, 30 are positions 1, 2, 3. down: counts down, in the mirror. closed_before, ended: as known.

@@ -6,7 +6,7 @@
 -#}
 with verdicts as (
 
-    select * from {{ ref('int_resequencer__verdicts') }}
+    select * from {{ ref('int_resequencer__verdicts_with_gaps') }}
 
 ),
 

@@ -40,7 +40,7 @@ unit_tests:
     model: int_resequencer__verdicts_with_state
     description: Each entry finds its own epoch; what is not ordered finds none, nor does what has left, unless it is its sequence's anchor, is no message, or has stand-ins. The values of keys are there for keys that are values only.
     given:
-      - input: ref('int_resequencer__verdicts')
+      - input: ref('int_resequencer__verdicts_with_gaps')
         format: sql
         rows: |
           select

@@ -16,8 +16,8 @@
 
 {#-
     The only state, and the only commit: what one run decides, as the partitions of one batch. It reads what the batch before
-    carried over and what has arrived since; nothing older. How it decides: the steps in models/batch, models/ordering and
-    models/release, each of which can be asked (docs/why.md).
+    carried over and what has arrived since; nothing older. How it decides: the steps in models/ordering, each of which
+    can be queried (docs/why.md).
 -#}
 {%- set batch = current_batch() -%}
 
@@ -46,11 +46,13 @@ with written as (
 
 ),
 
+{% if feature_in_use('delivery_tracking') %}
 delivery_rows as (
 
     select * from {{ ref('int_resequencer__delivery_rows') }}
 
 ),
+{% endif %}
 
 batch_rows as (
 
@@ -61,8 +63,10 @@ batch_rows as (
 final as (
 
     select * from written
+    {% if feature_in_use('delivery_tracking') -%}
     union all
     select * from delivery_rows
+    {% endif -%}
     union all
     select * from batch_rows
 

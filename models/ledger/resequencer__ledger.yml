@@ -110,6 +110,7 @@ models:
 unit_tests:
   - name: resequencer__ledger__one_commit
     model: resequencer__ledger
+    config: {enabled: "{{ var('resequencer__all_features', false) and var('resequencer__subscriptions', none) is none }}"}
     description: The first run writes what its entries, its deliveries and its batch come to. What decides about them are the steps before, each with tests of its own.
     overrides:
       macros:
@@ -141,6 +142,7 @@ unit_tests:
 
   - name: resequencer__ledger__idle
     model: resequencer__ledger
+    config: {enabled: "{{ var('resequencer__all_features', false) and var('resequencer__subscriptions', none) is none }}"}
     description: A run with nothing to decide writes no batch. It leaves its later clock beside the newest batch, and changes nothing else.
     overrides:
       macros:

@@ -1,104 +1,94 @@
 {{ config(materialized='ephemeral') }}
 
-{#- Which messages take part in the ordering, and why others do not. The first last number to be announced wins. -#}
-{#- Of keys with holes (previous) a total says nothing: it counts messages. -#}
-{%- set last_number, counts = announced_last(), '' -%}
-{%- if has_mode('linked_by') -%}
-{%- set counts = " and extras.link.linked_by is distinct from 'previous'" -%}
-{%- set last_number = 'case when message.is_last' ~ counts.replace(' and', ' or') ~ ' then ' ~ last_number ~ ' end' %}
+-- Step 4 of 8. Rejects messages before the start of their sequence or after its last number.
+-- A message announces the last number by is_last or by sequence_total. The first announcement wins.
 -- computed once
-{%- endif %}
 with entries as (
 
-    select * from {{ ref('int_resequencer__links_resolved') }}
+    select * from {{ with_features(ref('int_resequencer__entries_positioned')) }}
 
 ),
 
-announcing as (
+announcements as (
 
-    -- One row per entry, with the last number that it announces.
     select
-        *,
-        nullif(position, 9223372036854775807) as descending_sort_key,
-        case when algorithm <> 'sessions' and is_orderable and kind = 'message' then {{ last_number }} end as announced_last,
-        algorithm <> 'sessions' and {{ is_contradictory() }}{{ counts }} as is_contradictory
+        * except (heeds_last_flag, heeds_total),
+        case
+            when kind <> 'message' or not is_orderable then null
+            when heeds_last_flag and message.is_last then position
+            when heeds_total then {{ total_as_last() }}
+        end as announced_last,
+        heeds_total and {{ is_contradictory() }} as is_contradictory
     from entries
 
 ),
 
-known as (
+with_sequence as (
 
-    -- One row per entry, with what is known of its sequence: the highest position released in earlier runs, and the last number.
+    -- Each entry with the facts of its whole sequence. The next step needs the same order, so one sort serves both.
     select
         * except (last),
         max(case when kind = 'state' then position end) over whole_sequence as threshold,
         coalesce(max(case when kind = 'state' then extras.state.last_position end) over whole_sequence, 0) as released_before,
-        max(last) over whole_sequence as known_last,
+        max(last) over whole_sequence as stored_last,
         min(
             case
-                when
-                    announced_last is not null and not is_contradictory and coalesce(rejected_as, '') not in ('too_far_ahead', 'duplicate')
-                    and (start_position is null or position >= start_position)
-                    then struct(arrival_moment as known_at, announced_last as position)
+                when is_contradictory or is_doubtful or rejected_as = 'duplicate' or position < start_position then null
+                when announced_last is not null then struct(arrival_moment as known_at, announced_last as position)
             end
         ) over whole_sequence as first_announcement
-    from announcing
+    from announcements
     window
         whole_sequence as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
+            partition by sequence_hash, sequence_id, epoch order by position desc, arrival_moment asc
             rows between unbounded preceding and unbounded following
         )
 
 ),
 
-ending as (
+with_last as (
 
-    -- One row per entry, with the last number of its sequence: known from earlier runs, or else by the first announcement.
     select
-        * except (known_last, first_announcement),
-        coalesce(
-            known_last,
-            case
-                when first_announcement is not null
-                    then named_struct('position', first_announcement.position, 'known_at', first_announcement.known_at)
-            end
-        ) as last
-    from known
+        * except (stored_last, first_announcement),
+        case
+            when stored_last is not null then stored_last
+            when first_announcement is not null then struct(first_announcement.position, first_announcement.known_at)
+        end as last
+    from with_sequence
 
 ),
 
-judged as (
+checked as (
 
-    -- One row per entry, with why it takes no part (rejected_as), or null.
+    -- The rejection by an earlier step goes first, unless it is only a doubt.
     select
-        * except (rejected_as, announced_last, is_contradictory),
+        * except (rejected_as, announced_last, is_contradictory, is_doubtful),
         case
-            when kind not in ('message', 'fill') then null
-            when rejected_as = 'awaiting_confirmation' then rejected_as
-            when not is_orderable then null
-            when rejected_as is not null and rejected_as <> 'too_far_ahead' then rejected_as
-            when algorithm in ('contiguous', 'linked') and position < start_position then 'before_start'
+            when not {{ occupies_number() }} then null
+            when not is_orderable or (rejected_as is not null and not is_doubtful) then rejected_as
+            when position < start_position then 'before_start'
             when is_contradictory then 'last_conflict'
-            when announced_last <> last.position and (rejected_as is null or arrival_moment >= last.known_at) then 'last_conflict'
+            when announced_last <> last.position and (not is_doubtful or arrival_moment >= last.known_at) then 'last_conflict'
             when position > last.position and arrival_moment >= last.known_at then 'after_last'
             else rejected_as
-        end as rejected_as
-    from ending
+        end as rejected_as,
+        -- A message above the last number counts only if its deadline had passed before that number was known.
+        coalesce(last is null or position <= last.position or deadline_us <= last.known_at.us, false) as counts
+    from with_last
 
 ),
 
 final as (
 
-    -- One row per entry. What is above the last number bakes nothing, unless it had baked before that was known.
     select
-        * except (deadline_us),
-        kind in ('message', 'fill') and is_orderable and rejected_as is null as is_eligible,
-        case
-            when rejected_as is null and (last is null or position <= last.position or deadline_us <= last.known_at.us) then deadline_us
-        end as deadline_us,
-        kind = 'message' and is_orderable and rejected_as is null
-        and coalesce(last is null or position <= last.position or deadline_us <= last.known_at.us, false) as reveals_gaps
-    from judged
+        * except (deadline_us, counts),
+        {{ occupies_number() }} and is_orderable and rejected_as is null as is_eligible,
+        case when rejected_as is null and counts then deadline_us end as deadline_us,
+        kind = 'message' and is_orderable and rejected_as is null and counts as reveals_gaps,
+
+        -- For features to overwrite.
+        cast(null as {{ row_type('moment') }}) as forced_deadline
+    from checked
 
 )
 

@@ -3,27 +3,26 @@ version: 2
 models:
   - name: int_resequencer__entries_bounds_checked
     description: >
-      One row is one entry, with what is known of its sequence, and whether it takes part in the ordering.
-      A message takes no part if its number is below the start (before_start), if it announces another last number than the first that was announced,
-      or two (last_conflict), or if its number is above the last and it arrived once that was announced (after_last).
-      What takes no part makes nothing late, and is nobody's first. What is above the last number bakes nothing, unless it had baked before that was announced.
+      One row per entry, with the bounds of its sequence. A message is rejected if it is below the start (before_start), if it announces
+      another last number than the first announcement (last_conflict), or if it is above a last number that was known when it arrived
+      (after_last). A rejected message makes no other message late.
     columns:
-      - name: descending_sort_key
-        description: Its position, by which the sequence is read from above. Null at the highest bigint, above which nothing can stand.
       - name: threshold
-        description: The position of the highest release of earlier runs. Null before the first.
+        description: The highest position that was ready in an earlier run.
       - name: released_before
-        description: The last release position of earlier runs, 0 before the first.
+        description: The last release position of earlier runs, or 0.
       - name: last
-        description: "The last number: position, and known_at, the moment at which it was announced. The first announcement wins. Null if there is none."
+        description: The last position, and the moment at which it was announced (known_at).
       - name: rejected_as
-        description: Why it takes no part, as a reason (before_start, last_conflict, after_last, claimed). Null if nothing is against it.
+        description: The reason why the message takes no part in the ordering, or null.
       - name: is_eligible
-        description: Whether it takes part in the ordering, as a message or a fill.
+        description: Whether the entry takes part in the ordering.
       - name: deadline_us
-        description: When it has baked, in microseconds since 1970. Null if it never does.
+        description: The deadline. Null if the message can make no other message late.
       - name: reveals_gaps
-        description: Whether it is a message that shows that its number, and all below it, are to be expected.
+        description: Whether its arrival shows that the lower numbers exist.
+      - name: forced_deadline
+        description: A moment that replaces the deadline. Only features set it.
 
 unit_tests:
   - name: int_resequencer__entries_bounds_checked__who_takes_part
@@ -34,12 +33,13 @@ unit_tests:
       total: three numbers from the start. carried: threshold, place and last number of earlier runs. fills take part, and
       show nothing. sessions: last flags and starts mean nothing. beside: what is not ordered. claimed: rejected before.
     given:
-      - input: ref('int_resequencer__links_resolved')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select
-              case name when 'sessions' then 'sessions' else 'contiguous' end as algorithm, 1L as sequence_hash, name as sequence_id, 1L as epoch,
-              name <> 'beside' as is_orderable, kind, cast(position as bigint) as position, '' as dedupe_id, 1L as start_position,
+              name <> 'sessions' as heeds_last_flag, name <> 'sessions' as heeds_total, false as is_doubtful,
+              1L as sequence_hash, name as sequence_id, 1L as epoch,
+              name <> 'beside' as is_orderable, kind, cast(position as bigint) as position, if(name = 'sessions', null, 1L) as start_position,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
               case when kind = 'message' then cast(at + 10 as bigint) end as deadline_us,
               named_struct('is_last', is_last, 'sequence_total', cast(total as bigint)) as message,
@@ -74,23 +74,23 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        sequence_id,kind,position,descending_sort_key,threshold,released_before,last,rejected_as,is_eligible,deadline_us,reveals_gaps
-        announced,message,5,5,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,,false
-        announced,message,3,3,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,11,true
-        announced,message,2,2,,0,"struct(3, struct(1, 1, 1, 1, 1))",last_conflict,false,,false
-        announced,message,4,4,,0,"struct(3, struct(1, 1, 1, 1, 1))",after_last,false,,false
-        announced,message,1,1,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,14,true
-        disagrees,message,7,7,,0,,last_conflict,false,,false
-        disagrees,message,0,0,,0,,before_start,false,,false
-        disagrees,message,8,8,,0,,,true,12,true
-        had_baked,message,9,9,,0,"struct(3, struct(10, 1, 10, 1, 10))",,true,10,true
-        had_baked,message,3,3,,0,"struct(3, struct(10, 1, 10, 1, 10))",,true,20,true
-        total,message,1,1,,0,"struct(3, struct(0, 1, 0, 1, 0))",,true,10,true
-        total,message,4,4,,0,"struct(3, struct(0, 1, 0, 1, 0))",after_last,false,,false
-        carried,state,5,5,5,3,"struct(8, struct(2, 1, 2, 1, 2))",,false,,false
-        carried,message,9,9,5,3,"struct(8, struct(2, 1, 2, 1, 2))",last_conflict,false,,false
-        fills,fill,2,2,,0,,,true,,false
-        sessions,message,0,0,,0,,,true,11,true
-        sessions,message,5,5,,0,,,true,12,true
-        beside,message,5,5,,0,,,false,11,false
-        claimed,message,5,5,,0,,claimed,false,,false
+        sequence_id,kind,position,threshold,released_before,last,rejected_as,is_eligible,deadline_us,reveals_gaps
+        announced,message,5,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,,false
+        announced,message,3,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,11,true
+        announced,message,2,,0,"struct(3, struct(1, 1, 1, 1, 1))",last_conflict,false,,false
+        announced,message,4,,0,"struct(3, struct(1, 1, 1, 1, 1))",after_last,false,,false
+        announced,message,1,,0,"struct(3, struct(1, 1, 1, 1, 1))",,true,14,true
+        disagrees,message,7,,0,,last_conflict,false,,false
+        disagrees,message,0,,0,,before_start,false,,false
+        disagrees,message,8,,0,,,true,12,true
+        had_baked,message,9,,0,"struct(3, struct(10, 1, 10, 1, 10))",,true,10,true
+        had_baked,message,3,,0,"struct(3, struct(10, 1, 10, 1, 10))",,true,20,true
+        total,message,1,,0,"struct(3, struct(0, 1, 0, 1, 0))",,true,10,true
+        total,message,4,,0,"struct(3, struct(0, 1, 0, 1, 0))",after_last,false,,false
+        carried,state,5,5,3,"struct(8, struct(2, 1, 2, 1, 2))",,false,,false
+        carried,message,9,5,3,"struct(8, struct(2, 1, 2, 1, 2))",last_conflict,false,,false
+        fills,fill,2,,0,,,true,,false
+        sessions,message,0,,0,,,true,11,true
+        sessions,message,5,,0,,,true,12,true
+        beside,message,5,,0,,,false,11,false
+        claimed,message,5,,0,,claimed,false,,false

@@ -1,72 +1,68 @@
 {{ config(materialized='ephemeral') }}
 
-{#- Numbers without gaps: which messages came in time, the highest number first. -#}
-with starting as (
+-- Step 5 of 8. Finds duplicates and late messages. It reads each sequence from the highest number down.
+with entries as (
 
-    select * from {{ ref('int_resequencer__start_delayed') }}
-    where algorithm = 'contiguous'
+    select * from {{ with_features(ref('int_resequencer__entries_bounds_checked')) }}
 
 ),
 
-baking as (
+with_deadlines as (
 
-    -- One row per entry, with the moment at which it has baked; with a bake time of 0 that is its arrival.
-    -- All that an epoch holds bakes as its sender begins again (closes_at); what too large a gap has kept, as that is filled (resumes_at).
     select
-        *,
-        coalesce(
-            case when is_eligible and coalesce(position <= last.position, true) then extras.closes_at end,
-            case when extras.resumes_at.us = deadline_us then extras.resumes_at end,
-            case when deadline_us = arrival_moment.us then arrival_moment end,
-            {{ moment_of_timer('deadline_us') }}
-        ) as deadline_moment
-    from starting
+        * except (deadline_us, forced_deadline),
+        coalesce(forced_deadline, {{ deadline_moment() }}) as deadline_moment,
+        case when reveals_gaps then {{ waiting_since_us() }} end as revealed_us
+    from entries
 
 ),
 
 compared as (
 
-    -- One row per entry, with what stands above it: min{ bakes_j : k_j > k }, and since when. was_met: its number came in an earlier run.
+    -- `higher` has the entries of higher numbers, and the earlier copies of this number.
     select
         *,
-        case when descending_sort_key is not null then min(deadline_moment) over above end as earliest_higher_deadline,
-        case
-            when descending_sort_key is not null then min(case when reveals_gaps then coalesce(extras.baking_since_us, arrival_moment.us) end) over above
-        end as above_came_us,
-        last(case when is_eligible then position end) ignore nulls over above as earlier_position,
-        last(case when is_eligible and (kind = 'message' or extras.was_met) then position end) ignore nulls over above as earlier_message
-    from baking
+        min(deadline_moment) over higher as earliest_higher_deadline,
+        min(revealed_us) over higher as earliest_revealed_us,
+        min(case when is_eligible then position end) over higher as nearest_position
+    from with_deadlines
     window
-        above as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
+        higher as (
+            partition by sequence_hash, sequence_id, epoch order by position desc, arrival_moment asc
             rows between unbounded preceding and 1 preceding
         )
 
 ),
 
-judged as (
+flagged as (
 
-    -- One row per entry, with whether it is the first of its number, and late:
-    -- late(k)  <=>  min{ bakes_j : k_j > k }  <  came(k)
     select
-        * except (deadline_us, deadline_moment, earliest_higher_deadline, above_came_us, descending_sort_key, earlier_position, earlier_message),
-        is_eligible and earlier_position is distinct from position as is_first_copy,
-        is_eligible and kind = 'message' and earlier_message is distinct from position as is_first_real_copy,
-        is_eligible and coalesce(earliest_higher_deadline < arrival_moment, false) and coalesce(position > threshold, true) as is_late,
-        least(earliest_higher_deadline.us, deadline_moment.us) as gap_deadline_us,
-        least(earliest_higher_deadline, deadline_moment) as gap_deadline,
-        least(above_came_us, case when reveals_gaps then coalesce(extras.baking_since_us, arrival_moment.us) end) as gap_seen_us
+        * except (revealed_us, earliest_revealed_us, nearest_position),
+        is_eligible and nearest_position is distinct from position as is_first_copy,
+
+        -- Late: the deadline of a higher number passed before this message arrived.
+        -- An earlier run has passed the numbers up to the threshold. Step 8 judges those.
+        is_eligible
+        and coalesce(earliest_higher_deadline < arrival_moment, false)
+        and coalesce(position > threshold, true) as is_late,
+
+        -- If there is a gap below this number: when it showed, and when the wait for it ends.
+        least(earliest_revealed_us, revealed_us) as gap_seen_us,
+        least(earliest_higher_deadline, deadline_moment) as gap_deadline
     from compared
 
 ),
 
 final as (
 
-    -- One row per entry, with whether it is in line.
     select
         *,
-        is_first_copy and not is_late and coalesce(position > threshold, true) as is_accepted
-    from judged
+        is_first_copy and not is_late and coalesce(position > threshold, true) as is_accepted,
+
+        -- For features to overwrite. `places` is the number of release positions that a message takes.
+        is_first_copy as is_first_real_copy,
+        1L as places
+    from flagged
 
 )
 

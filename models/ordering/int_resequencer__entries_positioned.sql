@@ -1,9 +1,11 @@
 {{ config(materialized='ephemeral') }}
 
+-- Step 3 of 8. Gives each entry its position in the sequence, and each message its deadline.
+-- Positions count up in steps of 1, however the numbers count.
 -- computed once
 with entries as (
 
-    select * from {{ ref('int_resequencer__claims_added') }}
+    select * from {{ with_features(ref('int_resequencer__entries_unioned')) }}
 
 ),
 
@@ -19,44 +21,22 @@ order_groups as (
 
 ),
 
-ordered as (
+with_settings as (
 
-    -- What is rejected, or later than the clock, stands beside all sequences. A number that counts down is read in the mirror, where
-    -- ~number counts up.
+    -- A message is orderable unless routing has rejected it, or it arrives after this run's clock.
     select
         entries.*,
-        coalesce(
-            entries.kind <> 'message' or (entries.rejection_outlet is null and entries.arrival_moment.us <= (select batch.clock_us from batch)),
-            false
-        ) as is_orderable,
+        entries.kind <> 'message'
+        or coalesce(entries.rejection_outlet is null and entries.arrival_moment.us <= (select batch.clock_us from batch), false)
+            as is_orderable,
+        -- States and ranges are stored counting up.
         case
-            when order_groups.is_descending and entries.kind in ('message', 'claim', 'left', 'fill') then ~entries.number
+            when order_groups.is_descending and entries.kind not in ('state', 'range') then ~entries.number
             else entries.number
-        end as mirrored,
-        order_groups.is_unique,
-        order_groups.releases_repeats,
-        order_groups.algorithm,
+        end as ascending_number,
         order_groups.step,
-        order_groups.start_number,
         order_groups.start_position,
-        -- A bake time after it came. With bake_time: auto the first moment at which the bake time in force has passed; one that becomes
-        -- shorter lets it leave when it comes into force.
-        {% if has_mode('auto') -%}
-        case
-            when order_groups.bake_periods is null or entries.arrival_moment.us is null
-                then coalesce(entries.extras.baking_since_us, entries.arrival_moment.us) + order_groups.bake_us
-            else array_min(transform(
-                filter(
-                    order_groups.bake_periods,
-                    period -> period.bake_us is not null
-                    and greatest(period.from_us, coalesce(entries.extras.baking_since_us, entries.arrival_moment.us) + period.bake_us) <= period.to_us
-                ),
-                period -> greatest(period.from_us, coalesce(entries.extras.baking_since_us, entries.arrival_moment.us) + period.bake_us)
-            ))
-        end as deadline_us
-        {%- else -%}
-        coalesce(entries.extras.baking_since_us, entries.arrival_moment.us) + order_groups.bake_us as deadline_us
-        {%- endif %}
+        order_groups.bake_us
     from entries
     left join order_groups on entries.order_group = order_groups.order_group
 
@@ -66,31 +46,33 @@ final as (
 
     select
         kind,
-        case when is_orderable then algorithm else '{{ algorithms()[0] }}' end as algorithm,
+        is_new,
+        is_orderable,
+
+        -- The sequence. A message that is not orderable gets a hash of its own, so that it meets no other entry.
+        order_group,
+        sequence_id,
+        coalesce(epoch, 1) as epoch,
         case
             when is_orderable then xxhash64(order_group, sequence_id)
             else xxhash64(arrival_moment.intake, arrival_moment.place, message.message_id, message.ruleset)
         end as sequence_hash,
-        order_group,
-        sequence_id,
-        epoch,
-        is_orderable,
-        is_new,
-        case when kind in ('message', 'left', 'fill', 'claim') and key_value is null then number end as sequence_number,
-        {{ position_of('mirrored') }} as position,
+
+        -- The place in it.
+        case when kind not in ('state', 'range') and key_value is null then number end as sequence_number,
         key_value,
+        {{ position_of('ascending_number') }} as position,
         start_position,
+
+        -- The deadline: until then a message waits for lower numbers. Without a bake time it is null.
         arrival_moment,
-        case when kind = 'message' then deadline_us end as deadline_us,
-        case
-            when is_unique or kind not in ('message', 'left') then ''
-            when releases_repeats then concat_ws(' ', message.message_id, arrival_moment.intake, arrival_moment.place)
-            else message.message_id
-        end as dedupe_id,
-        case when repeats_id then 'duplicate' end as rejected_as,
+        case when kind = 'message' then {{ waiting_since_us() }} + bake_us end as deadline_us,
+
+        -- The last number of a state, and the bounds of a range.
         case
             when kind = 'state' and extras.state.last_us is not null then named_struct(
-                'position', {{ position_of('extras.state.last_number') }}, 'known_at', named_struct(
+                'position', {{ position_of('extras.state.last_number') }},
+                'known_at', named_struct(
                     'us', extras.state.last_us, 'ingest', extras.state.last_ingest, 'arrived_us', extras.state.last_arrived_us,
                     'intake', extras.state.last_intake, 'place', extras.state.last_place
                 )
@@ -98,14 +80,23 @@ final as (
         end as last,
         case
             when kind = 'range' then named_struct(
-                'range_start', {{ position_of('extras.skipped.range_start') }}, 'range_end', {{ position_of('extras.skipped.range_end') }},
+                'range_start', {{ position_of('extras.skipped.range_start') }},
+                'range_end', {{ position_of('extras.skipped.range_end') }},
                 'state', extras.skipped.state, 'detected_us', extras.skipped.detected_us, 'blocking_us', extras.skipped.blocking_us
             )
         end as skipped,
+
         rejection_outlet,
+        rejected_as,
         message,
-        extras
-    from ordered
+        extras,
+
+        -- For features to read or overwrite.
+        epoch as stored_epoch,
+        true as heeds_last_flag,
+        true as heeds_total,
+        false as is_doubtful
+    from with_settings
 
 )
 

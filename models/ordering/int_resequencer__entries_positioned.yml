@@ -3,41 +3,41 @@ version: 2
 models:
   - name: int_resequencer__entries_positioned
     description: >
-      One row is one entry: a thing that takes part in this batch, with its sequence, its position and the time at which it has baked.
-      Neighbouring numbers have neighbouring positions: position = number div step, rounded down. A number that counts down is mirrored.
-      What is rejected, or later than the clock, is not ordered, and stands in a sequence by itself.
+      One row per entry, with its sequence, its position and its deadline. Neighbouring numbers have neighbouring positions.
     columns:
-      - name: algorithm
-        description: Which step says when it is ready. What is not ordered takes the first that the project uses.
-      - name: sequence_hash
-        description: Hash of the order group and the sequence id, by which rows are divided. It is faster than the text alone, and ties are broken by sequence_id.
       - name: is_orderable
-        description: Whether it takes part in a sequence.
+        description: False for a message that routing has rejected, or that arrives after the clock.
+      - name: epoch
+        description: 1, or a higher number once the sequence has restarted.
+      - name: sequence_hash
+        description: A hash of the order group and the sequence id. It sorts faster than text, and sequence_id breaks its ties.
       - name: sequence_number
-        description: Its number as it is ordered. Null for states and ranges, and for keys that are values.
+        description: The number. Null for states, for ranges, and for keys that are not integers.
       - name: position
-        description: Its place among the numbers of its step. Null for keys that are values.
+        description: The number divided by the step, rounded down. A number that counts down is mirrored first.
       - name: start_position
-        description: The position at which its sequence begins. Null with start auto, and where numbers may have gaps.
+        description: The position at which the sequence begins. Null if that is not known.
       - name: deadline_us
-        description: When it has baked, in microseconds since 1970, its effective arrival + the bake time. Null if it never does, or is no message.
-      - name: dedupe_id
-        description: >
-          What tells it from another message of its key: empty for numbers, of which each belongs to one message; the message id;
-          or that and its place, if repeats are messages of their own.
+        description: Effective arrival plus bake time, in microseconds since 1970. Null without a bake time.
       - name: last
-        description: Of a state the last number, as a position, and the moment at which it was announced. Null if none is known, and for other kinds.
+        description: For a state, the last position and the moment at which it was announced.
       - name: skipped
-        description: Of a range its bounds, as positions. Null for other kinds.
-      - name: rejected_as
-        description: Always null here. Later steps say why a message takes no part.
+        description: For a range, its bounds as positions.
+      - name: stored_epoch
+        description: The epoch that an earlier run has stored. Null for a new entry.
+      - name: heeds_last_flag
+        description: Whether is_last announces the last number.
+      - name: heeds_total
+        description: Whether sequence_total announces the last number.
+      - name: is_doubtful
+        description: Whether rejected_as applies only if the message is within the bounds of its sequence.
 
 unit_tests:
   - name: int_resequencer__entries_positioned__positions
     model: int_resequencer__entries_positioned
     description: >
-      Clock 100. tens: numbers in steps of ten, rounded down below 0 as well. down: 8 is mirrored to -9. readings: the message id tells messages of one key apart,
-      and so does the place where repeats are released. Not ordered: rejected, later than the clock. A state has its last number, and a range its bounds, as positions.
+      Clock 100. tens: numbers in steps of ten, rounded down below 0 as well. down: 8 is mirrored to -9.
+      Not ordered: rejected, later than the clock. A state has its last number, and a range its bounds, as positions.
     overrides:
       vars:
         resequencer__policies: []
@@ -55,11 +55,11 @@ unit_tests:
               case when order_group in ('tens', 'down') then 'contiguous' else 'sorted' end as algorithm, cast(step as bigint) as step,
               cast(start as bigint) as start_number, cast(start as bigint) div step as start_position, cast(bake as bigint) as bake_us
           from values ('tens', 10, 10, null), ('down', 1, -9, 7), ('readings', 1, null, 5), ('repeats', 1, null, 5) as order_groups (order_group, step, start, bake)
-      - input: ref('int_resequencer__claims_added')
+      - input: ref('int_resequencer__entries_unioned')
         format: sql
         rows: |
           select
-              kind, order_group, 'g' as sequence_id, 1L as epoch, true as is_new, false as repeats_id, cast(number as bigint) as number, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value,
+              kind, order_group, 'g' as sequence_id, 1L as epoch, true as is_new, cast(null as string) as rejected_as, cast(number as bigint) as number, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value,
               case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 2L, 'place', 3L) end as arrival_moment,
               outlet as rejection_outlet, named_struct('message_id', 'm', 'ruleset', 'orders') as message,
               named_struct(
@@ -85,15 +85,15 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {order_group: tens, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: 30, position: 3, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
-        - {order_group: tens, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: 29, position: 2, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
-        - {order_group: tens, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: -1, position: -1, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
-        - {order_group: tens, kind: state, is_orderable: true, algorithm: contiguous, sequence_number: null, position: 2, start_position: 1, deadline_us: null, dedupe_id: "", last: 'struct(9, struct(4, 1, 4, 2, 3))', skipped: null}
-        - {order_group: tens, kind: range, is_orderable: true, algorithm: contiguous, sequence_number: null, position: 3, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: 'struct(3, 5, "skipped", null, null)'}
-        - {order_group: tens, kind: message, is_orderable: false, algorithm: contiguous, sequence_number: 40, position: 4, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
-        - {order_group: tens, kind: message, is_orderable: false, algorithm: contiguous, sequence_number: 50, position: 5, start_position: 1, deadline_us: null, dedupe_id: "", last: null, skipped: null}
-        - {order_group: down, kind: message, is_orderable: true, algorithm: contiguous, sequence_number: 8, position: -9, start_position: -9, deadline_us: 107, dedupe_id: "", last: null, skipped: null}
-        - {order_group: down, kind: state, is_orderable: true, algorithm: contiguous, sequence_number: null, position: -5, start_position: -9, deadline_us: null, dedupe_id: "", last: 'struct(90, struct(4, 1, 4, 2, 3))', skipped: null}
-        - {order_group: readings, kind: message, is_orderable: true, algorithm: sorted, sequence_number: 7, position: 7, start_position: null, deadline_us: 105, dedupe_id: m, last: null, skipped: null}
-        - {order_group: readings, kind: claim, is_orderable: true, algorithm: sorted, sequence_number: 7, position: 7, start_position: null, deadline_us: null, dedupe_id: "", last: null, skipped: null}
-        - {order_group: repeats, kind: message, is_orderable: true, algorithm: sorted, sequence_number: 7, position: 7, start_position: null, deadline_us: 105, dedupe_id: m 2 3, last: null, skipped: null}
+        - {order_group: tens, kind: message, is_orderable: true, sequence_number: 30, position: 3, start_position: 1, deadline_us: null, last: null, skipped: null}
+        - {order_group: tens, kind: message, is_orderable: true, sequence_number: 29, position: 2, start_position: 1, deadline_us: null, last: null, skipped: null}
+        - {order_group: tens, kind: message, is_orderable: true, sequence_number: -1, position: -1, start_position: 1, deadline_us: null, last: null, skipped: null}
+        - {order_group: tens, kind: state, is_orderable: true, sequence_number: null, position: 2, start_position: 1, deadline_us: null, last: 'struct(9, struct(4, 1, 4, 2, 3))', skipped: null}
+        - {order_group: tens, kind: range, is_orderable: true, sequence_number: null, position: 3, start_position: 1, deadline_us: null, last: null, skipped: 'struct(3, 5, "skipped", null, null)'}
+        - {order_group: tens, kind: message, is_orderable: false, sequence_number: 40, position: 4, start_position: 1, deadline_us: null, last: null, skipped: null}
+        - {order_group: tens, kind: message, is_orderable: false, sequence_number: 50, position: 5, start_position: 1, deadline_us: null, last: null, skipped: null}
+        - {order_group: down, kind: message, is_orderable: true, sequence_number: 8, position: -9, start_position: -9, deadline_us: 107, last: null, skipped: null}
+        - {order_group: down, kind: state, is_orderable: true, sequence_number: null, position: -5, start_position: -9, deadline_us: null, last: 'struct(90, struct(4, 1, 4, 2, 3))', skipped: null}
+        - {order_group: readings, kind: message, is_orderable: true, sequence_number: 7, position: 7, start_position: null, deadline_us: 105, last: null, skipped: null}
+        - {order_group: readings, kind: claim, is_orderable: true, sequence_number: 7, position: 7, start_position: null, deadline_us: null, last: null, skipped: null}
+        - {order_group: repeats, kind: message, is_orderable: true, sequence_number: 7, position: 7, start_position: null, deadline_us: 105, last: null, skipped: null}

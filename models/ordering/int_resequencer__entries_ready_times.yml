@@ -3,36 +3,27 @@ version: 2
 models:
   - name: int_resequencer__entries_ready_times
     description: >
-      One row is one entry of a sequence whose numbers have no gaps, and the moment at which it is ready.
-      An island is a run of consecutive numbers in line. The head island begins with the number expected.
-      ready(k) is, in the head island, the latest arrival over the island up to k;
-      in any other island the later of that and the moment at which the start of the island has baked: max( min{ bakes_j : k_j ≥ island start }, max of came over the island up to k ).
-      An entry that was ready in an earlier run keeps its moment and its place.
+      One row per entry, with the moment at which it is ready. That is the latest of the arrivals of the accepted messages up to it, and
+      of the deadlines of the gaps below it.
     columns:
       - name: writes_state
-        description: Whether it is the first entry of its sequence and epoch. The rows that the ledger has once per sequence are written beside it.
-      - name: place_in_line
-        description: How many messages stand in line up to it, with the stand-ins before them.
+        description: Whether this is the one entry of its sequence that writes the sequence's state.
       - name: previous_accepted
-        description: "What stands in line just below its number: position, kind and the hash of its body (null for a fill). Null if nothing does."
+        description: The position, kind and body hash of the accepted entry before this one.
       - name: received_below
-        description: The highest number below it that arrived for the first time in this run, above the threshold. Null if there is none.
+        description: The highest position before this entry that has arrived, above the threshold.
       - name: enclosing_range
-        description: The skipped range of earlier runs that begins at or below it, the nearest one. Null if there is none.
+        description: The nearest skipped range that begins at or below this position.
       - name: ready_moment
-        description: The moment at which it is ready. Null if it is not in line, or if it waits for ever for what is missing below it.
+        description: When it is ready. Null if it is not accepted, or waits for ever.
       - name: previous_ready_moment
-        description: The moment at which what stands in line just below it is ready. Null if nothing does, or if that waits for ever.
+        description: When previous_accepted is ready.
       - name: release_position
-        description: Its place in the order of release, from 1. Only meaningful once it is ready.
-      - name: is_at_threshold
-        description: Always false here. A number is released once, so nothing more is released at the threshold.
-      - name: claimed_at
-        description: Always null here. Claims are for keys of which only the order is known.
-      - name: is_claimed
-        description: Always false here.
-      - name: session_end_us
-        description: Always null here. Only sessions end.
+        description: Its place in the order of release, from 1. It counts only once the message is ready.
+      - name: release_moment
+        description: When it can be released. Only features make this differ from ready_moment.
+      - name: release_delay_us
+        description: Microseconds from release_moment to the release. Only features set it.
 
 unit_tests:
   - name: int_resequencer__entries_ready_times__islands
@@ -44,16 +35,17 @@ unit_tests:
       goes_on: threshold 5, three released before. auto: without a start the first island bakes, too.
       carried: ready in an earlier run. covered: a number that was skipped falls into the nearest range.
     given:
-      - input: ref('int_resequencer__stand_ins_counted')
+      - input: ref('int_resequencer__entries_flagged_late')
         format: sql
         rows: |
           select
-              'contiguous' as algorithm, 1L as sequence_hash, name as sequence_id, 1L as epoch, true as is_orderable, kind, cast(position as bigint) as position,
+              null as deadline_moment, null as earliest_higher_deadline,
+              1L as sequence_hash, name as sequence_id, 1L as epoch, true as is_orderable, kind, cast(position as bigint) as position,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
-              kind in ('message', 'fill') as is_first_copy, in_line as is_accepted, cast(baked as bigint) as gap_deadline_us, cast(stand_ins as bigint) as stand_ins,
+              kind in ('message', 'fill') as is_first_copy, in_line as is_accepted, 1L + stand_ins as places,
               {% raw %}{{ moment_of_timer('cast(baked as bigint)') }}{% endraw %} as gap_deadline,
               cast(threshold as bigint) as threshold, case when name <> 'auto' then 1L end as start_position, cast(before as bigint) as released_before,
-              named_struct('body', cast(null as string)) as message,
+              named_struct('body_hash', 1L) as message,
               case when kind = 'range' then named_struct(
                   'range_start', cast(position as bigint), 'range_end', cast(position + 1 as bigint), 'state', cast(null as string), 'detected_us', 1L, 'blocking_us', 1L
               ) end as skipped,

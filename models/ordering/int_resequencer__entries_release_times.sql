@@ -1,8 +1,9 @@
 {{ config(materialized='ephemeral') }}
 
-with timed as (
+-- Step 7 of 8. Compares ready times and release times with this run's clock.
+with entries as (
 
-    select * from {{ ref('int_resequencer__releases_on_heartbeat') }}
+    select * from {{ with_features(ref('int_resequencer__entries_ready_times')) }}
 
 ),
 
@@ -12,42 +13,42 @@ batch as (
 
 ),
 
-overtaken as (
+timed as (
 
-    -- One row per entry. What is held above the last number when that becomes known is overtaken by it.
+    -- Overtaken: the message was still held when a lower number was announced as the last.
     select
-        *,
+        * except (release_delay_us),
+        release_moment.us + release_delay_us as release_us,
         coalesce(position > last.position and not coalesce(release_moment < last.known_at, false), false) as is_overtaken
-    from timed
+    from entries
 
 ),
 
-standing as (
+queued as (
 
-    -- Whether it stands in line (or stood there in an earlier run and waits to leave), and whether it is ready by the clock.
+    -- Queued: this run or a later one can release it. extras.ready_moment marks a message that was ready in an earlier run.
     select
         *,
-        kind in ('message', 'fill') and is_orderable and not is_claimed
-        and (is_accepted or extras.ready_moment is not null) and not (is_overtaken and (is_accepted or holds_whole)) as is_queued,
-        coalesce(
-            extras.ready_moment is not null
-            or (
-                is_accepted and not is_claimed and ready_moment.us <= (select batch.clock_us from batch)
-                and (last is null or position <= last.position or ready_moment < last.known_at)
-            ),
+        {{ occupies_number() }} and is_orderable and if(is_accepted, not is_overtaken, extras.ready_moment is not null) as is_queued,
+        extras.ready_moment is not null or coalesce(
+            is_accepted and ready_moment.us <= (select batch.clock_us from batch)
+            and (last is null or position <= last.position or ready_moment < last.known_at),
             false
         ) as is_ready
-    from overtaken
+    from timed
 
 ),
 
 final as (
 
-    -- One row per entry, with whether it leaves by the clock.
     select
         *,
-        is_queued and coalesce(release_us <= (select batch.clock_us from batch), false) as is_released
-    from standing
+        is_queued and coalesce(release_us <= (select batch.clock_us from batch), false) as is_released,
+
+        -- For features to overwrite.
+        cast(null as string) as forced_verdict,
+        cast(null as string) as forced_reason
+    from queued
 
 )
 

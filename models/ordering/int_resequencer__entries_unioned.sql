@@ -1,6 +1,10 @@
 {{ config(materialized='ephemeral') }}
 
-with arriving as (
+-- Step 2 of 8. Adds the rows that earlier runs have left open. From here on a row is an entry, and has a kind:
+--   message   a new or held message
+--   state     a sequence. Its number is the threshold: the highest number that was ready in an earlier run
+--   range     numbers that were skipped
+with new_messages as (
 
     select * from {{ ref('int_resequencer__new_messages') }}
 
@@ -9,12 +13,15 @@ with arriving as (
 carried as (
 
     select * from {{ ref('int_resequencer__carried_forward') }}
+    where disposition in {{ sql_texts(entry_dispositions()) }}
+    union all
+    select * from {{ ref('int_resequencer__closed_sequences_reloaded') }}
 
 ),
 
 final as (
 
-    -- One row per entry: a message that arrives, and what the batch before left (kind).
+    -- `message` holds the contents. `extras` holds the stored fields of a carried row.
     select
         'message' as kind,
         true as is_new,
@@ -25,17 +32,21 @@ final as (
         key_value,
         arrival_moment,
         rejection_outlet,
+        cast(null as string) as rejected_as,
         {{ message_struct('arrived_us', 'rejection_detail') }} as message,
-        case when claim is not null then {{ row_of('extras', claim='claim') }} end as extras
-    from arriving
+        {{ new_extras() }} as extras
+    from new_messages
+
     union all
+
     select
-        case disposition
-            when 'pending' then 'message' when 'gap' then 'range' when 'head' then 'state'
-            when 'closed' then case when gap is not null then 'range' else 'state' end
+        case
+            when disposition = 'pending' then 'message'
+            when gap is not null then 'range'
+            when disposition in ('head', 'closed') then 'state'
             else disposition
         end as kind,
-        coalesce(reason in ('after_clock', 'awaiting_confirmation'), false) as is_new,
+        {{ is_unjudged() }} as is_new,
         order_group,
         sequence_id,
         epoch,
@@ -48,16 +59,10 @@ final as (
             )
         end as arrival_moment,
         rejection_outlet,
-        case when disposition in ('pending', 'left') then {{ message_struct('unix_micros(arrived_at)', 'detail') }} end as message,
-        {{ row_of('extras',
-            state='head', skipped='gap', last_key_value='last_key_value', claim='claim',
-            filled_by="case when disposition = 'fill' then detail end", was_met="disposition = 'fill' and reason is not null",
-            ready_moment="case when is_ready then ready_at end", release_position='release_position', session_end_us='unix_micros(waits_until)',
-            baking_since_us='unix_micros(baking_since)', is_first_of_id="case when reason = 'awaiting_confirmation' then false end",
-            is_candidate="reason = 'awaiting_confirmation'"
-        ) }} as extras
+        cast(null as string) as rejected_as,
+        case when message_id is not null then {{ message_struct('unix_micros(arrived_at)', 'detail', is_stored=true) }} end as message,
+        {{ carried_extras() }} as extras
     from carried
-    where disposition not in ('flight', 'course', 'input')
 
 )
 

@@ -63,9 +63,23 @@ unit_tests:
               ('head', 'open', null, null, '{"threshold": 8}', null),
               ('gap', 'open', null, null, null, '{"range_start": 3, "range_end": 4}'),
               ('claim', 'claimed', null, 9, null, null),
-              ('closed', 'closed', null, null, '{"threshold": 2}', null),
-              ('closed', 'closed', null, null, null, '{"range_start": 1, "range_end": 1}'),
               ('flight', 'sent', null, 1, null, null)
+              as ledger (disposition, name, reason, number, head, gap)
+      - input: ref('int_resequencer__closed_sequences_reloaded')
+        format: sql
+        rows: |
+          select
+              disposition, reason, 'orders' as order_group, name as sequence_id, 1L as epoch, cast(number as bigint) as sequence_number,
+              cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as last_key_value,
+              case when number is not null then 2L end as intake, 3L as place, 1L as ingest, timestamp_micros(50) as effective_arrived_at, timestamp_micros(40) as arrived_at,
+              cast(null as string) as rejection_outlet, cast(null as string) as rejection_reason, cast(null as string) as detail, 'orders' as ruleset, 'm' as message_id,
+              's' as sort_key, false as is_last, cast(null as bigint) as sequence_total, cast(null as bigint) as linked_number, cast(null as string) as message_type, cast(null as map<string, string>) as properties,
+              'b' as body, 'r' as raw_record, from_json(head, '{% raw %}{{ row_type('sequence_state') }}{% endraw %}') as head, from_json(gap, '{% raw %}{{ row_type('skipped_range') }}{% endraw %}') as gap,
+              cast(null as {% raw %}{{ row_type('claim') }}{% endraw %}) as claim, false as is_ready, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as ready_at, cast(null as timestamp) as baking_since,
+              cast(null as bigint) as release_position, cast(null as timestamp) as waits_until
+          from values
+              ('closed', 'closed', null, null, '{"threshold": 2}', null),
+              ('closed', 'closed', null, null, null, '{"range_start": 1, "range_end": 1}')
               as ledger (disposition, name, reason, number, head, gap)
     expect:
       format: csv

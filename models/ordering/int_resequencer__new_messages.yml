@@ -32,7 +32,7 @@ unit_tests:
         format: sql
         rows: |
           select 7L as number
-      - input: ref('int_resequencer__lookback_rows')
+      - input: ref('int_resequencer__routed')
         format: sql
         rows: |
           select id, cast(intake as bigint) as intake, cast(intake as bigint) as intake_cursor, 3L as place, 's' as group_key, timestamp_micros(at) as arrived_at, cast(null as bigint) as found_by
@@ -60,7 +60,7 @@ unit_tests:
       macros:
         current_batch:
           {number: 8, clock_us: 100, previous: null, previous_clock_us: 70, arrivals_from: 20, arrivals_to: 30, inputs_from: null, inputs_to: null,
-          begins_anew: false, is_idle: false, is_rebuild: true, has_closed: false}
+          begins_anew: false, is_idle: false, is_rebuild: true, looks_back: true, has_closed: false}
         ledger_relation: >
           (
               select 'batch' as disposition, named_struct('number', cast(number as bigint), 'arrivals_from', cast(from as bigint), 'arrivals_to', cast(to as bigint),
@@ -75,7 +75,7 @@ unit_tests:
         format: sql
         rows: |
           select 8L as number
-      - input: ref('int_resequencer__lookback_rows')
+      - input: ref('int_resequencer__routed')
         format: sql
         rows: |
           select
@@ -110,7 +110,7 @@ unit_tests:
         format: sql
         rows: |
           select 7L as number
-      - input: ref('int_resequencer__lookback_rows')
+      - input: ref('int_resequencer__routed')
         format: sql
         rows: |
           select id, ruleset, 11L as intake, 11L as intake_cursor, 3L as place, 's' as group_key, timestamp_micros(at) as arrived_at, cast(null as bigint) as found_by

@@ -14,7 +14,7 @@
 
 with records as (
 
-    select * from {{ ref('int_resequencer__forwarded') }}
+    select * from {{ with_features(ref('stg_resequencer__records')) }}
 
 ),
 

@@ -25,7 +25,7 @@ unit_tests:
           - {name: one_line, match: {properties: [{message_type: '^T1$'}]}, group_by: ''}
           - {name: wraps, match: {properties: [{message_type: '^T2$'}]}, group_by: '', start: 65534, wrap_at: 65536}
     given:
-      - input: ref('int_resequencer__forwarded')
+      - input: ref('stg_resequencer__records')
         format: sql
         rows: |
           select
@@ -150,7 +150,7 @@ unit_tests:
           - {name: straight, match: {properties: [{type: '^straight$'}]}, outlink: bypass}
           - {name: unmatched, match: {properties: [{type: '^unmatched$'}]}, outlink: nohit}
     given:
-      - input: ref('int_resequencer__forwarded')
+      - input: ref('stg_resequencer__records')
         format: sql
         rows: |
           select
@@ -314,7 +314,7 @@ unit_tests:
         resequencer__policies: []
         resequencer__columns: {message_type: kind}
     given:
-      - input: ref('int_resequencer__forwarded')
+      - input: ref('stg_resequencer__records')
         format: sql
         rows: |
           select
@@ -351,7 +351,7 @@ unit_tests:
         resequencer__rulesets:
           - {name: pairs, group_by: '##sequence_id##/##y##', key: ['##x##', '##sequence_number##'], key_substitution: ['s/^FY//', 's/^none$//'], wrap_at: 10000, wrap_to: 1, start: 1}
     given:
-      - input: ref('int_resequencer__forwarded')
+      - input: ref('stg_resequencer__records')
         format: sql
         rows: |
           select

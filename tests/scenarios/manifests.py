@@ -21,15 +21,17 @@ from dbt.parser.manifest import extended_mashumuro_decoder
 
 # Settings that change no model's place in the graph, nor its configuration (test_parsing.py).
 OF_A_RUN = {
-    "as_of", "rulesets", "ruleset_defaults", "columns", "policies", "forwarding", "landing", "compile_from", "max_undecodable",
+    "as_of", "columns", "policies", "landing", "compile_from", "max_undecodable",
     "max_skipped_ranges", "retain", "tidy_every", "producer", "advice_slice", "what_if_from", "what_if_to", "sequence_class",
-    "pipelines", "publisher", "max_references", "failover", "progress_after",
+    "pipelines", "publisher", "max_references", "progress_after",
 }  # fmt: skip
 # Parsing asks only whether these settings are there, and in which form.
 CONTENTS = {
     "subscriptions", "throughput", "resend", "deliveries", "actions", "arrivals_relation", "arrivals_cursor",
-    "arrivals_cursor_by", "arrivals_lookback",
+    "arrivals_cursor_by", "arrivals_lookback", "forwarding", "failover", "rulesets", "ruleset_defaults",
 }  # fmt: skip
+# Fields of a ruleset that enable no feature.
+PLAIN_FIELDS = {"name", "match", "group_by", "order_group", "start", "step", "max_ahead", "format", "set_properties"}
 
 
 class Edit(NamedTuple):
@@ -42,19 +44,38 @@ class Edit(NamedTuple):
 
 def asked_by_parsing(settings: Mapping[str, Any]) -> str:
     """A text that is the same for all settings with the same graph."""
+    if isinstance(subscriptions := settings.get("subscriptions"), list):
+        ordered = [one for one in subscriptions if isinstance(one, dict) and one.get("ordered") is not None]
+        settings = {**settings, "subscriptions": ordered}
     asked = {
         name: _form(value) if name in CONTENTS else value
         for name, value in settings.items()
         if name not in OF_A_RUN and value is not None
     }
+    if asked.get("rulesets") == _form([{}]):
+        del asked["rulesets"]
     return json.dumps(asked, sort_keys=True, default=str)
 
 
 def _form(value: Any) -> tuple[Any, ...]:
-    """What macros ask of a setting while dbt parses: its type, its format, and whether an entry is ordered."""
+    """What macros ask of a setting while dbt parses: its type, its format, and the features of its entries."""
+    if isinstance(value, dict) and not value.keys() & {"path", "relation"}:
+        value = [value]
     if isinstance(value, list):
-        return ("list", any(isinstance(entry, dict) and entry.get("ordered") is not None for entry in value))
+        return ("list", *sorted({_features_of(entry) for entry in value if isinstance(entry, dict)}))
     return (type(value).__name__, value.get("format") if isinstance(value, dict) else None)
+
+
+def _features_of(entry: dict[str, Any]) -> str:
+    """A text that is the same for rulesets, or for subscriptions, that enable the same features."""
+    if isinstance(entry.get("ordered"), dict):
+        return f"ordered {_features_of(entry['ordered'])}"
+    fields = {name: value for name, value in entry.items() if name not in PLAIN_FIELDS}
+    if fields.get("bake_time") != "auto":
+        fields.pop("bake_time", None)
+    if isinstance(fields.get("key"), str):
+        del fields["key"]
+    return str(sorted(fields.items()))
 
 
 def load(file: Path) -> Manifest:

@@ -1,18 +1,16 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('buffer_limit')) }}
 
 {#-
     Room (session_size): at most so many of a sequence are held at the end of a run. on_overflow: release (the lowest leave until the
     rest fits, and with the last of them what follows it without a gap), bypass (the newest that came in this run), fail (the run stops).
     Judged at each run's clock, so it depends on when runs are.
 -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}, {{ ref('int_resequencer__current_batch') }}
 with leaving as (
 
-    select * from {{ ref('int_resequencer__entries_release_times') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('session_size') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -115,15 +113,5 @@ final as (
     from overflowing
 
 )
-{% else %}
-final as (
-
-    select
-        *,
-        cast(null as string) as overflow
-    from leaving
-
-)
-{% endif %}
 
 select * from final

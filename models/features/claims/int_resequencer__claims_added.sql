@@ -1,13 +1,11 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('claims')) }}
 
--- depends_on: {{ ref('int_resequencer__current_batch') }}
 with entries as (
 
-    select * from {{ ref('int_resequencer__message_ids_deduplicated') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('claims') %}
 batch as (
 
     select * from {{ ref('int_resequencer__current_batch') }}
@@ -32,15 +30,5 @@ final as (
     ) kinds as kind
 
 )
-{% else %}
-final as (
-
-    select
-        entries.* except (kind),
-        entries.kind
-    from entries
-
-)
-{% endif %}
 
 select * from final

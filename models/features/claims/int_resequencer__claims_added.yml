@@ -22,7 +22,7 @@ unit_tests:
         format: sql
         rows: |
           select 100L as clock_us
-      - input: ref('int_resequencer__message_ids_deduplicated')
+      - input: ref('int_resequencer__entries_unioned')
         format: sql
         rows: |
           select

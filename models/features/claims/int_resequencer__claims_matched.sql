@@ -1,15 +1,13 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('claims')) }}
 
 {#- Claims (type: claim): for time_to_live a message that comes with a claimed id is claimed at once. -#}
 -- computed once
--- depends_on: {{ ref('int_resequencer__order_groups') }}
 with entries as (
 
-    select * from {{ ref('int_resequencer__epochs_assigned') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('claims') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -45,12 +43,5 @@ final as (
     from identified
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

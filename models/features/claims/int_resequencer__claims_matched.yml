@@ -24,7 +24,7 @@ unit_tests:
         format: sql
         rows: |
           select 'offers' as order_group, 10L as ttl_us
-      - input: ref('int_resequencer__epochs_assigned')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

@@ -1,8 +1,6 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('send_times')) }}
 
 {#- When messages leave where deliveries or actions are followed, and what ends do to those that have not left. -#}
--- depends_on: {{ ref('int_resequencer__release_positions_offset') }}, {{ ref('int_resequencer__sequence_ends_applied') }}
-{% if has_mode('delivers') %}
 with entries as (
 
     select * from {{ ref('int_resequencer__sequence_ends_applied') }}
@@ -45,29 +43,5 @@ final as (
         )
 
 )
-{% else %}
-with leaving as (
-
-    select * from {{ ref('int_resequencer__release_positions_offset') }}
-
-),
-
-final as (
-
-    -- Nothing is said of deliveries.
-    select
-        *,
-        cast(null as string) as delivery_block_reason,
-        cast(null as bigint) as delivery_blocked_by,
-        false as is_given_up,
-        cast(0 as bigint) as given_up_before,
-        cast(0 as bigint) as unused_places,
-        false as comes_after_end,
-        cast(null as string) as ended_by,
-        cast(null as bigint) as ended_us
-    from leaving
-
-)
-{% endif %}
 
 select * from final

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#- What becomes of messages that are sent (macro course). All readers share one copy, by a fence as in int_resequencer__verdicts. -#}
 -- computed once

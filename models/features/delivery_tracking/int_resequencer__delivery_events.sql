@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     What is followed besides the entries of a run (row followed): what is reported of messages, what operators ask, and what earlier
@@ -18,7 +18,7 @@ carried as (
 
 resent as (
 
-    select * from {{ ref('int_resequencer__resend_targets') }}
+    select * from {{ ref_or_empty('int_resequencer__resend_targets') }} as resend_targets
 
 ),
 

@@ -1,7 +1,5 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
--- depends_on: {{ ref('int_resequencer__delivery_facts') }}, {{ ref('int_resequencer__current_batch') }}
-{% if has_mode('delivers') or has_inputs() %}
 with delivery_facts as (
 
     select * from {{ ref('int_resequencer__delivery_facts') }}
@@ -43,13 +41,5 @@ final as (
     cross join batch
 
 )
-{% else %}
-with final as (
-
-    select {{ ledger_row({}) }}
-    where false
-
-)
-{% endif %}
 
 select * from final

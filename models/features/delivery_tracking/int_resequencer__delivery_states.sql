@@ -1,7 +1,5 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('send_times')) }}
 
--- depends_on: {{ ref('int_resequencer__verdicts') }}, {{ ref('int_resequencer__delivery_attempts_folded') }}, {{ ref('int_resequencer__current_batch') }}
-{% if has_mode('delivers') %}
 with courses as (
 
     select * from {{ ref('int_resequencer__delivery_attempts_folded') }}
@@ -69,21 +67,5 @@ final as (
     from counted
 
 )
-{% else %}
-with final as (
-
-    -- Nothing is followed. Of what is computed anyway: what reads an earlier step would have all below it planned again.
-    select
-        sequence_hash,
-        order_group,
-        sequence_id,
-        epoch,
-        cast(null as {{ row_type('delivery_state') }}) as delivery_state,
-        cast(null as bigint) as changed_us
-    from {{ ref('int_resequencer__verdicts') }}
-    where false
-
-)
-{% endif %}
 
 select * from final

@@ -1,10 +1,10 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#- The entries of a run, and beside them, by one exchange, what is followed: what is reported of messages and asked of sequences. -#}
 -- computed once
 with ready as (
 
-    select * from {{ ref('int_resequencer__release_positions_offset') }}
+    select * from {{ previous_step('deliveries_applied') }}
 
 ),
 

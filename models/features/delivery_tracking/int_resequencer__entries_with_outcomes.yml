@@ -78,7 +78,7 @@ unit_tests:
           select
               'orders' as order_group, true as delivers, true as is_reported, false as is_acknowledged, 'suspend' as on_failure, 1L as max_attempts, 0L as retry_us, 9L as expire_us,
               cast(null as bigint) as alarm_us, 1000L as max_stand_ins, 5L as bake_us, cast(null as string) as linked_by
-      - input: ref('int_resequencer__release_positions_offset')
+      - input: ref('int_resequencer__entries_release_times')
         format: sql
         rows: |
           select
@@ -146,7 +146,7 @@ unit_tests:
           select
               'orders' as order_group, true as delivers, true as is_reported, false as is_acknowledged, 'suspend' as on_failure, 1L as max_attempts, 0L as retry_us, cast(null as bigint) as expire_us,
               cast(null as bigint) as alarm_us, cast(null as bigint) as max_stand_ins, 5L as bake_us, cast(null as string) as linked_by
-      - input: ref('int_resequencer__release_positions_offset')
+      - input: ref('int_resequencer__entries_release_times')
         format: sql
         rows: |
           select

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     When messages are sent, as if nothing ended their sequences. Three kinds of messages hold up a sequence for longer than their own

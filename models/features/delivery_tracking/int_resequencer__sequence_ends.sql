@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     How epochs end (DESIGN 3.5): the earliest counts. Actions and silences have moments of their own; a last failure with
@@ -75,7 +75,7 @@ completing as (
                 {{ never() }}
             )
         end as completed_at,
-        {% if _has_epochs() -%}
+        {% if feature_in_use('epochs') -%}
         min(opened_at) over (partition by sequence_hash order by epoch desc range between unbounded preceding and 1 preceding) as next_opened_at
         {%- else -%}
         cast(null as {{ row_type('moment') }}) as next_opened_at

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('send_times')) }}
 
 {#- What the end of its epoch does to an entry, and what keeps a message that is ready (DESIGN 3.5, *Ends*). -#}
 with courses as (
@@ -69,7 +69,7 @@ final as (
         case when waits then coalesce(try_element_at(stops, 1).number, awaited.number) end as delivery_blocked_by
     from entries
     window before_this as (
-        partition by sequence_hash, entry.sequence_id, epoch, entry.algorithm order by entry.position, entry.arrival_moment
+        partition by sequence_hash, entry.sequence_id, epoch order by entry.position, entry.arrival_moment
         rows between unbounded preceding and 1 preceding
     )
 

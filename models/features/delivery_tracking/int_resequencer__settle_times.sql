@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     sent(k)  =  max( ready(k), max{ settle(j) : j < k } ) where deliveries are acknowledged, with settle(j) = max( ready(j), what settles j ):
@@ -13,7 +13,7 @@ with with_reports as (
 
 silences as (
 
-    select * from {{ ref('int_resequencer__idle_periods') }}
+    select * from {{ ref_or_empty('int_resequencer__idle_periods') }} as idle_periods
 
 ),
 

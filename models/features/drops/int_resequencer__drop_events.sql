@@ -1,17 +1,17 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('drops')) }}
 
 {#-
-    What the fold of int_resequencer__drops_folded goes over. Where nothing is dropped, and no gap too large to be stood in for, nothing reads it.
+    What the fold of int_resequencer__drops_folded goes over.
 -#}
 with entries as (
 
-    select * from {{ ref('int_resequencer__claims_matched') }}
+    select * from {{ previous_step('drops_applied') }}
 
 ),
 
 drops as (
 
-    select * from {{ ref('int_resequencer__drop_actions') }}
+    select * from {{ ref_or_empty('int_resequencer__drop_actions') }} as drop_actions
 
 ),
 
@@ -43,7 +43,7 @@ asked as (
             sequence_hash,
             sequence_id,
             null as asks
-        from {{ ref('int_resequencer__oversized_gap_candidates') }}
+        from {{ ref_or_empty('int_resequencer__oversized_gap_candidates') }} as oversized_gap_candidates
     ) as known
     group by sequence_hash, sequence_id
 
@@ -91,7 +91,7 @@ final as (
                         begun.arrival_moment, begun.kind as action, begun.position,
                         case when begun.kind = 'message' then begun.deadline_us end as deadline_us,
                         case when begun.kind = 'message' then begun.announced_last end as announced_last, begun.dedupe_id,
-                        xxhash64(begun.message.body) as body_hash,
+                        begun.message.body_hash,
                         cast(null as bigint) as from_position, cast(null as bigint) as to_position
                     )
             end

@@ -48,13 +48,13 @@ unit_tests:
         format: sql
         rows: |
           select 1L as sequence_hash, 'thrown' as sequence_id, named_struct('us', cast(6 as bigint), 'ingest', 1L, 'arrived_us', cast(6 as bigint), 'intake', 1L, 'place', cast(6 as bigint)) as arrival_moment, 4L as from_position, 9L as to_position
-      - input: ref('int_resequencer__claims_matched')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select
               kind, true as is_orderable, 'contiguous' as algorithm, 1L as sequence_hash, name as sequence_id, 'orders' as order_group, 1L as epoch, cast(position as bigint) as position, 2L as start_position,
               case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end as arrival_moment, cast(at + 10 as bigint) as deadline_us, '' as dedupe_id, cast(null as string) as rejected_as,
-              named_struct('is_last', is_last, 'sequence_total', cast(total as bigint), 'body', 'b') as message, cast(null as struct<position: bigint>) as last,
+              named_struct('is_last', is_last, 'sequence_total', cast(total as bigint), 'body_hash', xxhash64('b')) as message, cast(null as struct<position: bigint>) as last,
               named_struct(
                   'ready_moment', case when position = 3 then named_struct('us', cast(1 as bigint), 'ingest', 1L, 'arrived_us', cast(1 as bigint), 'intake', 1L, 'place', cast(1 as bigint)) end,
                   'ends_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}),

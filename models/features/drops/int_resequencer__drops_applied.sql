@@ -1,14 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('drops')) }}
 
 {#- What operators throw away (drop) takes no part any more, nor what repeated it before. Suspensions end, by it or as a gap is filled. -#}
--- depends_on: {{ ref('int_resequencer__drops_folded') }}
 with entries as (
 
-    select * from {{ ref('int_resequencer__claims_matched') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('max_stand_ins') or has_action('drop') %}
 -- computed once
 thrown_out as (
 
@@ -72,12 +70,5 @@ final as (
     from baking
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

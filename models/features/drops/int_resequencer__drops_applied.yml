@@ -37,7 +37,7 @@ unit_tests:
                   'stays_suspended', name = 'suspended'
               ) as struct<removed: array<{% raw %}{{ row_type('removed') }}{% endraw %}>, resumed: array<{% raw %}{{ row_type('resumed') }}{% endraw %}>, stays_suspended: boolean>) as thrown
           from values ('dropped', 6L, 2L, null), ('filled', 20L, 4L, 11L), ('suspended', 0L, 0L, 0L) as thrown_out (name, at, from_position, since_us)
-      - input: ref('int_resequencer__claims_matched')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('drops')) }}
 
 {#-
     What operators throw away (drop), and where gaps too large suspend a sequence (stand_in). What waits depends on all before it: a fold.
@@ -16,8 +16,6 @@
 {%- set and_now = 'array_append(state.resumed, struct(event.arrival_moment, state.suspension.from_position, state.since_us))' %}
 {%- set last_known = 'coalesce(state.last_position, event.announced_last)' %}
 {%- set is_beyond_end = 'coalesce(state.suspension.below_position > ' ~ last_known ~ ', false)' %}
--- depends_on: {{ ref('int_resequencer__drop_events') }}
-{% if has_mode('max_stand_ins') or has_action('drop') %}
 with dropping as (
 
     select * from {{ ref('int_resequencer__drop_events') }}
@@ -107,20 +105,5 @@ final as (
     from dropping
 
 )
-{% else %}
-with final as (
-
-    -- Nothing is dropped, and nothing stood in for.
-    select
-        cast(null as bigint) as sequence_hash,
-        cast(null as string) as sequence_id,
-        cast(null as bigint) as epoch,
-        cast(
-            null as struct<removed: array<{{ row_type('removed') }}>, resumed: array<{{ row_type('resumed') }}>, stays_suspended: boolean>
-        ) as thrown
-    where false
-
-)
-{% endif %}
 
 select * from final

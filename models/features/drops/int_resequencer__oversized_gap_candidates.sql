@@ -1,11 +1,9 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('stand_ins')) }}
 
 {#- Sequences in which a gap may be too large to be stood in for (on_gap: stand_in): such a gap begins with a jump. -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}, {{ ref('int_resequencer__claims_matched') }}
-{% if has_mode('max_stand_ins') %}
 with entries as (
 
-    select * from {{ ref('int_resequencer__claims_matched') }}
+    select * from {{ previous_step('drops_applied') }}
 
 ),
 
@@ -59,8 +57,5 @@ final as (
     where (kind <> 'state' and cast(position as decimal(20, 0)) - reached > max_stand_ins + 1) or suspended_at is not null
 
 )
-{% else %}
-{{ no_sequences() }}
-{% endif %}
 
 select * from final

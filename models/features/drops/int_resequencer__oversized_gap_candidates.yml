@@ -28,7 +28,7 @@ unit_tests:
         rows: |
           select order_group, case order_group when 'stands_in' then 2L end as max_stand_ins
           from values ('stands_in'), ('skips') as order_groups (order_group)
-      - input: ref('int_resequencer__claims_matched')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

@@ -1,17 +1,16 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('epochs')) }}
 
 {#- Sequences that begin again after their end (reopen, reset): from here on each epoch is ordered by itself. -#}
--- depends_on: {{ ref('int_resequencer__reopens_folded') }}, {{ ref('int_resequencer__order_groups') }}
+-- computed once
 with entries as (
 
-    select * from {{ ref('int_resequencer__restart_states_added') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if _has_epochs() %}
 openings as (
 
-    select * from {{ ref('int_resequencer__reopens_folded') }}
+    select * from {{ ref_or_empty('int_resequencer__reopens_folded') }} as reopens_folded
 
 ),
 
@@ -52,15 +51,5 @@ final as (
     window whole_epoch as (partition by sequence_hash, sequence_id, epoch)
 
 )
-{% else %}
-final as (
-
-    select
-        * except (epoch),
-        coalesce(epoch, 1) as epoch
-    from entries
-
-)
-{% endif %}
 
 select * from final

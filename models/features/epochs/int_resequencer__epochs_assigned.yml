@@ -32,7 +32,7 @@ unit_tests:
         rows: |
           select 1L as sequence_hash, name as sequence_id, cast(newest_epoch as bigint) as newest_epoch, transform(at, us -> named_struct('us', us)) as openings
           from values ('opens', 2, array(5)), ('new', 1, array(4)), ('reset', 2, array(7)) as openings (name, newest_epoch, at)
-      - input: ref('int_resequencer__restart_states_added')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

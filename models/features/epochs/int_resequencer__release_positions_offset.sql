@@ -1,13 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('epochs')) }}
 
 {#- A sequence that begins again goes on counting where its epochs before have stopped. -#}
 with leaving as (
 
-    select * from {{ ref('int_resequencer__overflow_applied') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if _has_epochs() %}
 counted as (
 
     -- One row per entry, with the places that the epochs before it have taken: what their states say, which is of all epochs up to
@@ -47,12 +46,5 @@ final as (
     from counted
 
 )
-{% else %}
-final as (
-
-    select * from leaving
-
-)
-{% endif %}
 
 select * from final

@@ -20,7 +20,7 @@ unit_tests:
         resequencer__policies: []
         resequencer__rulesets: [{name: reopens, reopen: true}]
     given:
-      - input: ref('int_resequencer__overflow_applied')
+      - input: ref('int_resequencer__entries_release_times')
         format: sql
         rows: |
           select

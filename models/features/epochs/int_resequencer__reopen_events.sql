@@ -1,9 +1,9 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('reopens')) }}
 
-{#- What the fold of int_resequencer__reopens_folded goes over. Where no sequence begins again, nothing reads it. -#}
+{#- What the fold of int_resequencer__reopens_folded goes over. -#}
 with entries as (
 
-    select * from {{ ref('int_resequencer__numbers_unwrapped') }}
+    select * from {{ ref('int_resequencer__epochs_cleared') }}
 
 ),
 
@@ -15,13 +15,13 @@ order_groups as (
 
 drops as (
 
-    select * from {{ ref('int_resequencer__drop_actions') }}
+    select * from {{ ref_or_empty('int_resequencer__drop_actions') }} as drop_actions
 
 ),
 
 ends_and_resets as (
 
-    select * from {{ ref('int_resequencer__close_and_reset_actions') }}
+    select * from {{ ref_or_empty('int_resequencer__close_and_reset_actions') }} as close_and_reset_actions
 
 ),
 
@@ -114,7 +114,7 @@ final as (
     inner join order_groups on entries.order_group = order_groups.order_group
     left join acted on entries.sequence_hash = acted.sequence_hash and entries.sequence_id = acted.sequence_id
     left join thrown on entries.sequence_hash = thrown.sequence_hash and entries.sequence_id = thrown.sequence_id
-    left join {{ ref('int_resequencer__activity_events') }} as noted on entries.sequence_hash = noted.sequence_hash
+    left join {{ ref_or_empty('int_resequencer__activity_events') }} as noted on entries.sequence_hash = noted.sequence_hash
     where
         entries.is_orderable and (order_groups.reopens or acted.events is not null)
         and not order_groups.follows

@@ -58,7 +58,7 @@ unit_tests:
         format: sql
         rows: |
           select 1L as sequence_hash, 'thrown' as sequence_id, named_struct('us', cast(6 as bigint), 'ingest', 1L, 'arrived_us', cast(6 as bigint), 'intake', 1L, 'place', cast(6 as bigint)) as arrival_moment, 2L as from_position, 4L as to_position
-      - input: ref('int_resequencer__numbers_unwrapped')
+      - input: ref('int_resequencer__epochs_cleared')
         format: sql
         rows: |
           select

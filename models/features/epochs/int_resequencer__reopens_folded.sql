@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('reopens')) }}
 
 {#-
     When sequences start again: each opening depends on the epoch before it, so the new messages of such a sequence are read one after
@@ -17,10 +17,6 @@
 {%- set fields = [
     'threshold', 'last_position', 'held', 'openings', 'begins_at', 'has_ended', 'has_begun', 'last_us', 'first_us', 'failing',
 ] %}
-{#- Groups of which more is followed message by message have a fold of their own: int_resequencer__restarts_folded. -#}
-{%- set groups = order_groups().values() | rejectattr('follows') | list %}
--- depends_on: {{ ref('int_resequencer__reopen_events') }}
-{% if groups | selectattr('reopens') | list or (groups and has_action('reset')) %}
 with reopening as (
 
     select * from {{ ref('int_resequencer__reopen_events') }}
@@ -90,18 +86,5 @@ final as (
     from reopening
 
 )
-{% else %}
-with final as (
-
-    -- No sequence begins again.
-    select
-        cast(null as bigint) as sequence_hash,
-        cast(null as string) as sequence_id,
-        cast(null as bigint) as newest_epoch,
-        cast(null as array<{{ row_type('moment') }}>) as openings
-    where false
-
-)
-{% endif %}
 
 select * from final

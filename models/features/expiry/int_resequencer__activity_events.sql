@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('expiring_epochs')) }}
 
 {#- What the folds that find epochs need of deliveries and actions: what ends a silence, and what holds it off. -#}
 with noted as (

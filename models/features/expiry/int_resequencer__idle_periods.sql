@@ -1,11 +1,9 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('expiry')) }}
 
 {#-
     When sequences have been silent for too long (expire_after): no arrival, outcome or action, no failure that is unsettled as the silence
     begins, and no gap that suspends the sequence as it ends. Of deliveries it goes by what is reported, and not by what became of that.
 -#}
--- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__entries_with_outcomes') }}
-{% if has_mode('expire_us') %}
 with batch as (
 
     select clock_us, previous, previous_clock_us from {{ ref('int_resequencer__current_batch') }}
@@ -111,18 +109,5 @@ final as (
     cross join batch
 
 )
-{% else %}
-with final as (
-
-    -- No sequence expires.
-    select
-        cast(null as bigint) as sequence_hash,
-        cast(null as bigint) as last_activity_us,
-        cast(null as bigint) as expires_us,
-        cast(null as array<bigint>) as silences
-    where false
-
-)
-{% endif %}
 
 select * from final

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('expiring_epochs')) }}
 
 {#-
     What is reported of messages, as far as it tells whether their sequences are silent (expire_after): one report after the

@@ -1,8 +1,6 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('expiring_epochs')) }}
 
 {#- Of sequences that expire, and begin again or have their numbers compared: all that is reported of each of their messages. -#}
--- depends_on: {{ ref('int_resequencer__outcomes_and_actions_matched') }}, {{ ref('int_resequencer__carried_forward') }}, {{ ref('int_resequencer__resend_targets') }}
-{% if has_mode('delivers') and has_mode('expire_us') and (has_mode('reopens') or has_mode('follows')) %}
 with addressed as (
 
     select * from {{ ref('int_resequencer__outcomes_and_actions_matched') }}
@@ -30,7 +28,7 @@ known as (
         place,
         number,
         course
-    from {{ ref('int_resequencer__resend_targets') }}
+    from {{ ref_or_empty('int_resequencer__resend_targets') }} as resend_targets
 
 ),
 
@@ -97,21 +95,5 @@ final as (
     where known.course.ended is null
 
 )
-{% else %}
-with final as (
-
-    -- Nothing is reported, or no sequence begins again after a silence.
-    select
-        sequence_hash,
-        message_group as order_group,
-        cast(null as string) as subject,
-        message_number as number,
-        cast(null as {{ row_type('heard') }}) as heard,
-        cast(null as array<struct<moment: {{ row_type('moment') }}, what: string>>) as reports
-    from {{ ref('int_resequencer__outcomes_and_actions_matched') }}
-    where false
-
-)
-{% endif %}
 
 select * from final

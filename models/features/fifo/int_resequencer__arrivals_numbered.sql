@@ -1,14 +1,13 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('fifo')) }}
 
 {#- First in, first out (key_type: arrival): what has come is numbered in the order in which it came. -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}
+-- computed once
 with entries as (
 
-    select * from {{ ref('int_resequencer__keys_ranked_mixed_order') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('counts_arrivals') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -55,12 +54,5 @@ final as (
         up_to_here as (partition by sequence_hash, sequence_id order by arrival_moment rows between unbounded preceding and current row)
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

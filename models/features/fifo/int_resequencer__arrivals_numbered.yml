@@ -28,7 +28,7 @@ unit_tests:
         rows: |
           select order_group, order_group = 'fifo' as counts_arrivals
           from values ('fifo'), ('keyed') as order_groups (order_group)
-      - input: ref('int_resequencer__keys_ranked_mixed_order')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

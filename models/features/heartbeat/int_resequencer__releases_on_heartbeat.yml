@@ -3,11 +3,10 @@ version: 2
 models:
   - name: int_resequencer__releases_on_heartbeat
     description: >
-      One row is one entry, with the time at which it leaves: release_us = the least multiple of heartbeat since 1970 that is not before release_moment,
-      or release_moment itself where there is no heartbeat.
+      One row per entry. With a heartbeat a message is released at the next multiple of that duration since 1970.
     columns:
-      - name: release_us
-        description: When it leaves, in microseconds since 1970. Null if it is not ready.
+      - name: release_delay_us
+        description: Microseconds until that tick. 0 without a heartbeat.
 
 unit_tests:
   - name: int_resequencer__releases_on_heartbeat__next_tick
@@ -23,19 +22,21 @@ unit_tests:
         rows: |
           select order_group, case order_group when 'ticks' then 10L end as heartbeat_us
           from values ('ticks'), ('flows') as order_groups (order_group)
-      - input: ref('int_resequencer__partial_sequences_released')
+      - input: ref('int_resequencer__entries_ready_times')
         format: sql
         rows: |
-          select order_group, id, case when us is not null then named_struct('us', cast(us as bigint)) end as release_moment
+          select
+              0L as release_delay_us,
+              order_group, id, case when us is not null then named_struct('us', cast(us as bigint)) end as release_moment
           from values
               ('ticks', 'between', 11), ('ticks', 'on_tick', 20), ('ticks', 'before_1970', -11), ('ticks', 'not_ready', null), ('flows', 'between', 11)
               as entries (order_group, id, us)
     expect:
       format: csv
       rows: |
-        order_group,id,release_us
-        ticks,between,20
-        ticks,on_tick,20
-        ticks,before_1970,-10
-        ticks,not_ready,
-        flows,between,11
+        order_group,id,release_delay_us
+        ticks,between,9
+        ticks,on_tick,0
+        ticks,before_1970,1
+        ticks,not_ready,0
+        flows,between,0

@@ -1,17 +1,15 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('partial_release')) }}
 
 {#-
     partial_after: what is held as a whole leaves so long after the first arrival of its epoch, as far as it has come, and the epoch ends.
     Gaps up to a last number that is known by then are skipped. What arrives from then on is behind the end.
 -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}, {{ ref('int_resequencer__current_batch') }}
 with held as (
 
-    select * from {{ ref('int_resequencer__whole_sequences_held') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('partial_us') %}
 order_groups as (
 
     select order_group, partial_us as after_us from {{ ref('int_resequencer__order_groups') }}
@@ -113,18 +111,5 @@ final as (
     from received
 
 )
-{% else %}
-final as (
-
-    -- One row per entry. Nothing leaves in part.
-    select
-        *,
-        cast(null as {{ row_type('moment') }}) as ends_at,
-        cast(null as bigint) as left_up_to,
-        cast(null as {{ row_type('skipped_range') }}) as tail
-    from held
-
-)
-{% endif %}
 
 select * from final

@@ -33,7 +33,7 @@ unit_tests:
         format: sql
         rows: |
           select 'parts' as order_group, 10L as partial_us
-      - input: ref('int_resequencer__whole_sequences_held')
+      - input: ref('int_resequencer__entries_ready_times')
         format: sql
         rows: |
           select

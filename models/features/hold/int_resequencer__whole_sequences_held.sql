@@ -1,14 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('hold')) }}
 
 {#- Sequences that leave as a whole (hold: whole_sequence): once the last number is known and ready. -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}
 with ready as (
 
-    select * from {{ ref('int_resequencer__duplicates_replaced') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('holds_whole') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -28,7 +26,7 @@ ending as (
         last(
             case
                 when ready.is_accepted or ready.extras.ready_moment is not null
-                    then struct(ready.position, ready.kind, case when ready.kind = 'message' then xxhash64(ready.message.body) end as body_hash)
+                    then struct(ready.position, ready.kind, case when ready.kind = 'message' then ready.message.body_hash end as body_hash)
             end
         ) ignore nulls over before_this as held_below
     from ready
@@ -67,7 +65,7 @@ final as (
 
     -- One row per entry. release_moment: of what is held as a whole, when its sequence leaves; of all else, when it is ready.
     select
-        * except (last_ready_at, whole_at, whole_position, release_position, previous_accepted, previous_ready_moment, held_below),
+        * except (last_ready_at, whole_at, whole_position, release_moment, release_position, previous_accepted, previous_ready_moment, held_below),
         case when holds_whole then whole_position else release_position end as release_position,
         case when holds_whole then held_below else previous_accepted end as previous_accepted,
         case when holds_whole then whole_at else previous_ready_moment end as previous_ready_moment,
@@ -75,17 +73,5 @@ final as (
     from whole
 
 )
-{% else %}
-final as (
-
-    -- One row per entry. No sequence is held as a whole.
-    select
-        *,
-        false as holds_whole,
-        ready_moment as release_moment
-    from ready
-
-)
-{% endif %}
 
 select * from final

@@ -35,10 +35,11 @@ unit_tests:
         rows: |
           select order_group, order_group = 'whole' as holds_whole
           from values ('whole'), ('each') as order_groups (order_group)
-      - input: ref('int_resequencer__duplicates_replaced')
+      - input: ref('int_resequencer__entries_ready_times')
         format: sql
         rows: |
           select
+              null as release_moment,
               kind, 1L as sequence_hash, name as sequence_id, 1L as epoch, case name when 'each' then name else 'whole' end as order_group,
               cast(position as bigint) as position, named_struct('us', 0L) as arrival_moment, is_accepted,
               case when ready is not null then named_struct('us', ready) end as ready_moment,
@@ -48,7 +49,7 @@ unit_tests:
                   'ready_moment', case when not is_accepted and ready is not null then named_struct('us', ready) end,
                   'state', case when kind = 'state' then named_struct('last_position', 4L) end
               ) as extras,
-              named_struct('body', 'b') as message, 77L as release_position, named_struct('position', -1L, 'kind', 'message', 'body_hash', 1L) as previous_accepted,
+              named_struct('body_hash', xxhash64('b')) as message, 77L as release_position, named_struct('position', -1L, 'kind', 'message', 'body_hash', 1L) as previous_accepted,
               named_struct('us', 88) as previous_ready_moment
           from values
               ('complete', 'message', 1, true, 1, 3, 2, 0),

@@ -1,14 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
 {#- What the fold of int_resequencer__links_folded goes over. -#}
--- depends_on: {{ ref('int_resequencer__start_delayed') }}, {{ ref('int_resequencer__current_batch') }}
 {%- set message = 'struct(extras.link.first as first, arrival_moment, position, extras.link.needs as needs,'
-    ~ ' deadline_us, xxhash64(message.body) as body_hash)' %}
+    ~ ' deadline_us, message.body_hash)' %}
 {%- set nothing = 'cast(null as ' ~ row_type('linked_message') ~ ')' %}
-{% if has_mode('linked_by') %}
 with entries as (
 
-    select * from {{ ref('int_resequencer__start_delayed') }}
+    select * from {{ previous_step('contiguous_entries') }}
     where algorithm = 'linked' and is_orderable
 
 ),
@@ -27,7 +25,7 @@ known as (
     select
         *,
         is_eligible and kind = 'message' and extras.ready_moment is null as in_fold,
-        coalesce(extras.closes_at, case when deadline_us = arrival_moment.us then arrival_moment end, {{ moment_of_timer('deadline_us') }}) as deadline_moment
+        coalesce(extras.closes_at, {{ deadline_moment() }}) as deadline_moment
     from entries
 
 ),
@@ -85,8 +83,5 @@ final as (
     cross join batch
 
 )
-{% else %}
-{{ no_sequences() }}
-{% endif %}
 
 select * from final

@@ -38,14 +38,14 @@ unit_tests:
         format: sql
         rows: |
           select 20L as clock_us
-      - input: ref('int_resequencer__start_delayed')
+      - input: ref('int_resequencer__entries_bounds_checked')
         format: sql
         rows: |
           select
               'linked' as algorithm, true as is_orderable, kind, 1L as sequence_hash, name as sequence_id, 1L as epoch, cast(position as bigint) as position, 1L as start_position,
               is_new, kind = 'message' and position < 9 as is_eligible, cast(deadline_us as bigint) as deadline_us,
               case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end as arrival_moment,
-              named_struct('body', cast(null as string)) as message,
+              named_struct('body_hash', xxhash64(cast(null as string))) as message,
               case when name = 'carried' then named_struct('position', 7L, 'known_at', named_struct('us', cast(5 as bigint), 'ingest', 1L, 'arrived_us', cast(5 as bigint), 'intake', 1L, 'place', cast(5 as bigint))) end as last,
               case when kind = 'range' then named_struct('range_start', 1L, 'range_end', 1L, 'state', 'skipped', 'detected_us', 1L, 'blocking_us', 1L) end as skipped,
               named_struct(

@@ -1,11 +1,9 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
 {#- Messages that say themselves what they follow (span_to, previous): what the fold has found of them. -#}
--- depends_on: {{ ref('int_resequencer__start_delayed') }}, {{ ref('int_resequencer__links_folded') }}, {{ ref('int_resequencer__current_batch') }}
-{% if has_mode('linked_by') %}
 with entries as (
 
-    select * from {{ ref('int_resequencer__start_delayed') }}
+    select * from {{ previous_step('contiguous_entries') }}
     where algorithm = 'linked'
 
 ),
@@ -37,7 +35,7 @@ found as (
 
     -- One row per entry. What has been given up by the clock stands beside one of them.
     select
-        entries.* except (skipped, deadline_us, descending_sort_key, released_before),
+        entries.* except (skipped, deadline_us, released_before),
         findings.ready_moment as found_ready_at, findings.reason, findings.settles, findings.was_held,
         coalesce(entries.released_before, 0) as released_before,
         entries.is_orderable and row_number() over by_position = 1 as writes_state,
@@ -101,8 +99,8 @@ final as (
             )
         ) as release_position,
         -- What only other algorithms know.
-        false as is_late, false as is_at_threshold, false as is_claimed, cast(0 as bigint) as stand_ins,
-        cast(null as bigint) as gap_deadline_us, cast(null as bigint) as received_below, cast(null as {{ row_type('suspension') }}) as suspension,
+        false as is_late, false as is_claimed, cast(0 as bigint) as stand_ins,
+        cast(null as bigint) as received_below, cast(null as {{ row_type('suspension') }}) as suspension,
         cast(null as bigint) as session_end_us, cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as previous_accepted,
         cast(null as {{ row_type('skipped_range') }}) as skipped, cast(null as {{ row_type('skipped_range') }}) as enclosing_range,
         cast(null as {{ row_type('moment') }}) as previous_ready_moment, cast(null as {{ row_type('moment') }}) as claimed_at,
@@ -115,8 +113,5 @@ final as (
     from covering
 
 )
-{% else %}
-{{ no_sequences() }}
-{% endif %}
 
 select * from final

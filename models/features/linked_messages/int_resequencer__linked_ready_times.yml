@@ -46,7 +46,7 @@ unit_tests:
                   named_struct('arrival_moment', named_struct('us', cast(3 as bigint), 'ingest', 1L, 'arrived_us', cast(3 as bigint), 'intake', 1L, 'place', cast(3 as bigint)), 'ready_moment', named_struct('us', cast(30 as bigint), 'ingest', 1L, 'arrived_us', cast(30 as bigint), 'intake', 1L, 'place', cast(30 as bigint)), 'reason', cast(null as string), 'settles', 0L, 'was_held', false)
               ) as findings
           ) as found
-      - input: ref('int_resequencer__start_delayed')
+      - input: ref('int_resequencer__entries_bounds_checked')
         format: sql
         rows: |
           select

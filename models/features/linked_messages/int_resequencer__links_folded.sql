@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
 {#-
     When messages that say themselves what they follow are ready (span_to, previous): one event after the other, by a fold. For each event
@@ -30,8 +30,6 @@ end{% endset -%}
 {%- set newly_covered = 'message.position - greatest(try_subtract(message.first, 1), taking.threshold)' -%}
 {%- set covered_after_all = count_of_covered('taking.ranges', 'message.first', 'message.position') -%}
 {%- set is_by_clock = 'taking.by_clock is null' %}
--- depends_on: {{ ref('int_resequencer__link_events') }}
-{% if has_mode('linked_by') %}
 with linking as (
 
     select * from {{ ref('int_resequencer__link_events') }}
@@ -104,8 +102,5 @@ final as (
     from linking
 
 )
-{% else %}
-{{ no_sequences() }}
-{% endif %}
 
 select * from final

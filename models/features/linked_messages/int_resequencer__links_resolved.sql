@@ -1,17 +1,15 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
 {#-
     Messages that say themselves what they follow (span_to, previous). One that covers several numbers stands at the last of them: that decides
     whether it lies before the start, above the last number, or is the last. What it has to follow stands beside it (extras.link.needs).
 -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}
 with entries as (
 
-    select * from {{ ref('int_resequencer__drops_applied') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('linked_by') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -49,12 +47,5 @@ final as (
     from linking
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

@@ -29,7 +29,7 @@ unit_tests:
               name as order_group, case when name = 'plain' then null when name in ('points', 'counts_down') then 'previous' else 'span_to' end as linked_by,
               case when name = 'wraps' then 16L end as wrap_at, 0L as wrap_to, name = 'counts_down' as is_descending
           from values ('spans'), ('wraps'), ('points'), ('counts_down'), ('plain') as groups (name)
-      - input: ref('int_resequencer__drops_applied')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

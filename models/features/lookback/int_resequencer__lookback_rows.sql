@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('lookback')) }}
 
 -- depends_on: {{ ref('int_resequencer__current_batch') }}
 {#-
@@ -9,11 +9,10 @@
 
 with routed as (
 
-    select * from {{ ref('int_resequencer__routed') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if batch.get('looks_back') %}
 overlooked as (
 
     -- What this batch finds: so many more of a row than there were.
@@ -78,18 +77,5 @@ final as (
         on there.intake = overlooked.intake and there.place = overlooked.place and there.equal_copy > overlooked.known_count
 
 )
-{% else %}
-final as (
-
-    -- Nothing is looked at again.
-    select
-        *,
-        cast(null as string) as fingerprint,
-        cast(null as bigint) as found_by,
-        false as is_missed
-    from routed
-
-)
-{% endif %}
 
 select * from final

@@ -1,18 +1,14 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('skips_and_resets')) }}
 
 {#- What operators and senders add: numbers that will not come (skip, gap_fill), and sequences that begin again (reset). -#}
--- depends_on: {{ ref('int_resequencer__current_batch') }}
--- depends_on: {{ ref('int_resequencer__skip_actions') }}
--- depends_on: {{ ref('int_resequencer__close_and_reset_actions') }}
 {%- set batch = current_batch() %}
 
 with entries as (
 
-    select * from {{ ref('int_resequencer__entries_unioned') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if _fills() or has_action('reset') %}
 filled as (
 
     select * from {{ ref('int_resequencer__skip_actions') }}
@@ -39,6 +35,7 @@ added as (
         null as key_value,
         arrival_moment,
         null as rejection_outlet,
+        null as rejected_as,
         null as message,
         {{ row_of('extras', filled_by='filled_by', was_met='false') }} as extras
     from filled
@@ -53,6 +50,7 @@ added as (
         null as key_value,
         arrival_moment,
         null as rejection_outlet,
+        null as rejected_as,
         null as message,
         {{ row_of('extras', state=initial_state('begins_at', arrived_us='arrival_moment.us')) }} as extras
     from ends_and_resets
@@ -82,12 +80,5 @@ final as (
     where kind in ('message', 'range', 'claim', 'left') or (kind = 'state' and arrival_moment is null) or began_at < arrival_moment
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

@@ -45,7 +45,8 @@ unit_tests:
               kind, at is not null as is_new, 'orders' as order_group, sequence_id, case when at is null then 1L end as epoch, cast(number as bigint) as number,
               cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as key_value,
               case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', 1L) end as arrival_moment,
-              outlet as rejection_outlet, cast(null as struct<message_id: string>) as message, cast(null as {% raw %}{{ row_type('extras') }}{% endraw %}) as extras
+              outlet as rejection_outlet, cast(null as string) as rejected_as,
+              cast(null as struct<message_id: string>) as message, cast(null as {% raw %}{{ row_type('extras') }}{% endraw %}) as extras
           from values
               ('carried', 'state', 2, null, null),
               ('carried', 'message', 4, 50, null),

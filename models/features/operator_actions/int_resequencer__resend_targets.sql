@@ -1,14 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('resends')) }}
 
 {#- Messages that were settled in earlier runs and are to be sent again (resend): their history is looked up. -#}
--- depends_on: {{ ref('int_resequencer__outcomes_and_actions') }}, {{ ref('int_resequencer__current_batch') }}
 with ledger as (
 
     select * from {{ ledger_relation() }}
 
 ),
 
-{% if settings().deliveries is not none and has_action('resend') %}
 reported as (
 
     select * from {{ ref('int_resequencer__outcomes_and_actions') }}
@@ -87,24 +85,5 @@ final as (
     where not is_carried
 
 )
-{% else %}
-final as (
-
-    -- Nothing is sent again.
-    select
-        order_group,
-        sequence_id,
-        intake,
-        place,
-        message_id,
-        ruleset,
-        sequence_number as number,
-        epoch,
-        cast(null as {{ row_type('course') }}) as course
-    from ledger
-    where false
-
-)
-{% endif %}
 
 select * from final

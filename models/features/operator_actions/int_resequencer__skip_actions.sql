@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('operator_actions')) }}
 
 {#- Numbers that somebody says will not come (skip, gap_fill): they stand in line as if they came as it was said. -#}
 with reported as (

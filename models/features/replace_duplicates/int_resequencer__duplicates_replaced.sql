@@ -1,14 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('replace_duplicates')) }}
 
 {#- duplicates: replace. While a number waits for its turn, the newest message of it takes the place of the older. -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}
 with ready as (
 
-    select * from {{ ref('int_resequencer__ready_times_unioned') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('replaces') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -38,7 +36,7 @@ numbered as (
     window
         whole_epoch as (partition by ready.sequence_hash, ready.sequence_id, ready.epoch),
         of_number as (
-            partition by ready.sequence_hash, ready.sequence_id, ready.epoch, ready.algorithm, ready.position order by ready.arrival_moment
+            partition by ready.sequence_hash, ready.sequence_id, ready.epoch, ready.position order by ready.arrival_moment
             rows between unbounded preceding and unbounded following
         )
 
@@ -62,13 +60,13 @@ followed as (
     -- With the newest that takes it, and the next one.
     select
         *,
-        max(case when takes_place then struct(arrival_moment, xxhash64(message.body) as body_hash) end) over of_number as newest,
+        max(case when takes_place then struct(arrival_moment, message.body_hash) end) over of_number as newest,
         min(case when takes_place then arrival_moment end) over behind as next_at
     from taking
     window
-        of_number as (partition by sequence_hash, sequence_id, epoch, algorithm, position),
+        of_number as (partition by sequence_hash, sequence_id, epoch, position),
         behind as (
-            partition by sequence_hash, sequence_id, epoch, algorithm, position order by arrival_moment
+            partition by sequence_hash, sequence_id, epoch, position order by arrival_moment
             rows between 1 following and unbounded following
         )
 
@@ -79,10 +77,14 @@ final as (
     -- One row per entry. replaced_at: when the next one took its place. baking_since_us: when the first of its number came.
     select
         * except (
-            is_accepted, ready_moment, release_position, stand_ins, gap_seen_us, previous_accepted, standing, takes_place, newest, next_at
+            is_accepted, ready_moment, release_moment, release_position, stand_ins, gap_seen_us, previous_accepted, standing, takes_place, newest, next_at
         ),
         case when takes_place then arrival_moment = newest.arrival_moment else is_accepted end as is_accepted,
         case when not takes_place then ready_moment when arrival_moment = newest.arrival_moment then standing.ready_moment end as ready_moment,
+        case
+            when not takes_place then release_moment
+            when arrival_moment = newest.arrival_moment then standing.ready_moment
+        end as release_moment,
         case when takes_place then standing.release_position else release_position end as release_position,
         case when not takes_place then stand_ins when arrival_moment = newest.arrival_moment then standing.stand_ins else 0 end as stand_ins,
         case when takes_place then standing.gap_seen_us else gap_seen_us end as gap_seen_us,
@@ -95,17 +97,5 @@ final as (
     from followed
 
 )
-{% else %}
-final as (
-
-    -- One row per entry. No message takes the place of another.
-    select
-        *,
-        cast(null as {{ row_type('moment') }}) as replaced_at,
-        cast(null as bigint) as baking_since_us
-    from ready
-
-)
-{% endif %}
 
 select * from final

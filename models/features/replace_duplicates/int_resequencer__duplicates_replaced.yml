@@ -29,14 +29,15 @@ unit_tests:
         rows: |
           select order_group, order_group = 'replaces' as replaces, cast(null as bigint) as partial_us
           from values ('replaces'), ('keeps') as order_groups (order_group)
-      - input: ref('int_resequencer__ready_times_unioned')
+      - input: ref('int_resequencer__entries_ready_times')
         format: sql
         rows: |
           select
+              null as release_moment,
               'message' as kind, 'contiguous' as algorithm, 1L as sequence_hash, case when name = 'keeps' then name else 'replaces' end as order_group, name as sequence_id, 1L as epoch,
               3L as position, named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment, rejected_as, true as is_orderable, rejected_as is null as is_eligible, in_line as is_accepted,
               case when in_line and ready is not null then named_struct('us', cast(ready as bigint), 'ingest', 1L, 'arrived_us', cast(ready as bigint), 'intake', 1L, 'place', cast(ready as bigint)) end as ready_moment, 7L as release_position, case when in_line then 2L else 0L end as stand_ins, cast(at as bigint) as gap_seen_us,
-              named_struct('body', name || at) as message, named_struct('state', named_struct('first_us', 1L), 'baking_since_us', cast(since as bigint), 'removed_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %})) as extras,
+              named_struct('body_hash', xxhash64(name || at)) as message, named_struct('state', named_struct('first_us', 1L), 'baking_since_us', cast(since as bigint), 'removed_at', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %})) as extras,
               case when not in_line then named_struct('position', 3L, 'kind', 'message', 'body_hash', xxhash64('ready2')) end as previous_accepted
           from values
               ('ready', 2, true, 10, null, null), ('ready', 4, false, null, null, null), ('ready', 11, false, null, null, null),

@@ -1,13 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#- An epoch that ends because its sender begins again (restart): what it holds as a whole (hold) is given up. -#}
 with delivered as (
 
-    select * from {{ ref('int_resequencer__deliveries_applied') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('restarts') %}
 judged as (
 
     -- One row per entry. All else that its epoch held has left by then (int_resequencer__entries_flagged_late).
@@ -36,12 +35,5 @@ final as (
     from judged
 
 )
-{% else %}
-final as (
-
-    select * from delivered
-
-)
-{% endif %}
 
 select * from final

@@ -20,7 +20,7 @@ unit_tests:
         resequencer__policies: []
         resequencer__rulesets: [{name: restarts, hold: whole_sequence, restart: {repeat: true}}]
     given:
-      - input: ref('int_resequencer__deliveries_applied')
+      - input: ref('int_resequencer__entries_release_times')
         format: sql
         rows: |
           select

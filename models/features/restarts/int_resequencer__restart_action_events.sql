@@ -1,16 +1,15 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#- For the fold of int_resequencer__restarts_folded: what operators do with sequences or with what waits in them, and what ends a silence. -#}
--- depends_on: {{ ref('int_resequencer__activity_events') }}
 with ends_and_resets as (
 
-    select * from {{ ref('int_resequencer__close_and_reset_actions') }}
+    select * from {{ ref_or_empty('int_resequencer__close_and_reset_actions') }} as close_and_reset_actions
 
 ),
 
 drops as (
 
-    select * from {{ ref('int_resequencer__drop_actions') }}
+    select * from {{ ref_or_empty('int_resequencer__drop_actions') }} as drop_actions
 
 ),
 
@@ -28,14 +27,12 @@ actions as (
         array({{ event('arrival_moment', "'drop'", 'from_position', to_position='to_position') }}) as events,
         null as failing
     from drops
-    {% if has_mode('expire_us') %}
     union all
     select
         sequence_hash,
         transform(events, one -> {{ event('one.arrival_moment', 'one.action', 'null', of_message='one.subject') }}) as events,
         failing
-    from {{ ref('int_resequencer__activity_events') }}
-    {% endif %}
+    from {{ ref_or_empty('int_resequencer__activity_events') }} as activity_events
 
 ),
 

@@ -1,9 +1,6 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
-{#- What the fold of int_resequencer__restarts_folded goes over. Where no ruleset asks for it, nothing reads it. -#}
--- depends_on: {{ ref('int_resequencer__numbers_unwrapped') }}, {{ ref('int_resequencer__order_groups') }}
--- depends_on: {{ ref('int_resequencer__restart_action_events') }}, {{ ref('int_resequencer__current_batch') }}
-{% if has_mode('follows') %}
+{#- What the fold of int_resequencer__restarts_folded goes over. -#}
 with batch as (
 
     select {{ moment_after('clock_us') }} as by_the_clock
@@ -19,7 +16,7 @@ entries as (
         entries.*,
         struct(order_groups.*) as rules,
         order_groups.step,
-        case when entries.kind = 'message' then xxhash64(entries.message.body) end as body_hash,
+        case when entries.kind = 'message' then entries.message.body_hash end as body_hash,
         case
             when entries.kind = 'message' and order_groups.linked_by = 'span_to'
                 then {{ last_covered('entries.position', 'entries.message.linked_number') }} - entries.position
@@ -32,7 +29,7 @@ entries as (
             over (partition by entries.sequence_hash, entries.sequence_id) as newest_epoch,
         max(case when entries.is_orderable and entries.rejected_as is null and entries.kind = 'state' and entries.arrival_moment is null then entries.epoch end)
             over (partition by entries.sequence_hash, entries.sequence_id) as newest_state
-    from {{ ref('int_resequencer__numbers_unwrapped') }} as entries
+    from {{ ref('int_resequencer__epochs_cleared') }} as entries
     inner join {{ ref('int_resequencer__order_groups') }} as order_groups
         on entries.order_group = order_groups.order_group and order_groups.follows
 
@@ -118,8 +115,5 @@ final as (
     from numbered
 
 )
-{% else %}
-{{ no_sequences() }}
-{% endif %}
 
 select * from final

@@ -42,13 +42,13 @@ unit_tests:
         format: sql
         rows: |
           select xxhash64('acted') as sequence_hash, cast(null as array<string>) as failing, array({% raw %}{{ event("named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L)", "'reset'", '7L') }}{% endraw %}) as events
-      - input: ref('int_resequencer__numbers_unwrapped')
+      - input: ref('int_resequencer__epochs_cleared')
         format: sql
         rows: |
           select
               kind, true as is_orderable, xxhash64(name) as sequence_hash, name as sequence_id, 'restarts' as order_group, cast(epoch as bigint) as epoch, cast(position as bigint) as position, cast(null as string) as rejected_as,
               case when at is not null then named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) end as arrival_moment,
-              cast(at + 10 as bigint) as deadline_us, named_struct('is_last', false, 'sequence_total', cast(null as bigint), 'body', cast(null as string), 'linked_number', cast(null as bigint)) as message,
+              cast(at + 10 as bigint) as deadline_us, named_struct('is_last', false, 'sequence_total', cast(null as bigint), 'body_hash', xxhash64(cast(null as string)), 'linked_number', cast(null as bigint)) as message,
               named_struct('range_start', 1L, 'range_end', 1L) as skipped,
               named_struct('position', cast(null as bigint)) as last,
               named_struct('is_candidate', false, 'state', named_struct(

@@ -1,13 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#- What opens an epoch because its sender begins again (restart) brings the state that the epoch begins with. -#}
 with placed as (
 
-    select * from {{ ref('int_resequencer__restarts_applied') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('follows') %}
 -- planned once
 spread as (
 
@@ -69,15 +68,5 @@ final as (
     from spread
 
 )
-{% else %}
-final as (
-
-    select
-        *,
-        false as stands_again
-    from placed
-
-)
-{% endif %}
 
 select * from final

@@ -21,7 +21,7 @@ unit_tests:
         resequencer__policies: []
         resequencer__rulesets: [{name: restarts, restart: {forward: 5}}]
     given:
-      - input: ref('int_resequencer__restarts_applied')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

@@ -1,14 +1,12 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#- Each entry with what int_resequencer__restarts_folded has found of it: its epoch, where a counter has got to, since when it counts. -#}
--- depends_on: {{ ref('int_resequencer__restarts_folded') }}, {{ ref('int_resequencer__order_groups') }}
 with entries as (
 
-    select * from {{ ref('int_resequencer__numbers_unwrapped') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('follows') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -81,7 +79,8 @@ final as (
 
     -- With the moment at which its epoch ends because another begins. Only the newest has numbers compared with it.
     select
-        * except (compared_with),
+        * except (compared_with, is_doubtful),
+        coalesce(rejected_as = 'too_far_ahead', false) as is_doubtful,
         case when epoch = newest_epoch + size(openings) then compared_with end as compared_with,
         case
             when follows and epoch between newest_epoch and newest_epoch + size(openings) - 1 and openings[cast(epoch - newest_epoch as int)].opened_by = 'restart'
@@ -92,12 +91,5 @@ final as (
 
 )
 
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

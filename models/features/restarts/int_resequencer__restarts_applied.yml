@@ -43,10 +43,11 @@ unit_tests:
               ('again', struct(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), array(struct(struct(2, 1, 2, 1, 20), struct(5, 1, 5, 1, 49), 9, null)), 10)),
               ('waits', struct(slice(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), 1, 0), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, 'awaiting_confirmation')), 1))
               as restarts (name, found)
-      - input: ref('int_resequencer__numbers_unwrapped')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select
+              false as is_doubtful,
               'message' as kind, true as is_orderable, 1L as sequence_hash, name as sequence_id, case name when 'others' then name else 'restarts' end as order_group, cast(epoch as bigint) as epoch,
               cast(position as bigint) as position, cast(position as bigint) as sequence_number, cast(at + 10 as bigint) as deadline_us, cast(null as string) as rejected_as,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(10 * at as bigint)) as arrival_moment

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#-
     Which epoch each message is of, where that depends on the messages before it: senders that begin again (restart), numbers that are
@@ -24,8 +24,6 @@
 {#- Each step of a fold copies all of its state: what is only added to it is gathered part by part. -#}
 {%- set in_parts = 'transform(sequence(0, size(events) div 128), place -> slice(events, 128 * place + 1, 128))' %}
 {%- set as_total = 'try_add(state.begins_at, state.subject.total - 1)' %}
--- depends_on: {{ ref('int_resequencer__restart_events') }}
-{% if has_mode('follows') %}
 -- computed once
 with comparing as (
 
@@ -112,8 +110,5 @@ final as (
     from comparing
 
 )
-{% else %}
-{{ no_sequences() }}
-{% endif %}
 
 select * from final

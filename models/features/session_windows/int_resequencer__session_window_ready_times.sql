@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('session_windows')) }}
 
 {#-
     Dynamic sessions (session_timeout): hold everything, and release it sorted once nothing has come for so long (sliding), or so long
@@ -24,10 +24,10 @@ ended as (
     from numbered
     window
         whole_session as (
-            partition by sequence_hash, sequence_id, epoch, algorithm, session order by position, dedupe_id, arrival_moment
+            partition by sequence_hash, sequence_id, epoch, session order by position, dedupe_id, arrival_moment
             rows between unbounded preceding and unbounded following
         ),
-        by_key as (partition by sequence_hash, sequence_id, epoch, algorithm, session order by position, dedupe_id, arrival_moment)
+        by_key as (partition by sequence_hash, sequence_id, epoch, session order by position, dedupe_id, arrival_moment)
 
 ),
 
@@ -46,13 +46,12 @@ final as (
     -- A session leaves when it ends: the lowest key first, equal keys in order of arrival.
     select
         * except (
-            deadline_us, descending_sort_key, released_before, session_us, is_tumbling, session_starts, in_session, active_us, begins, session, earlier,
+            deadline_us, released_before, session_us, is_tumbling, session_starts, in_session, active_us, begins, session, earlier,
             extras
         ),
         extras,
         is_first_copy as is_first_real_copy,
         false as is_late,
-        cast(null as bigint) as gap_deadline_us,
         case when reveals_gaps then arrival_moment.us end as gap_seen_us,
         is_first_copy as is_accepted,
         cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as previous_accepted,
@@ -71,14 +70,13 @@ final as (
             extras.release_position,
             released_before + count(case when is_first_copy and extras.release_position is null then 1 end) over in_order
         ) as release_position,
-        false as is_at_threshold,
         cast(null as {{ row_type('moment') }}) as claimed_at,
         false as is_claimed
     from judged
     window
-        by_number as (partition by sequence_hash, sequence_id, epoch, algorithm order by session, position, arrival_moment),
+        by_number as (partition by sequence_hash, sequence_id, epoch order by session, position, arrival_moment),
         in_order as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by session, position, arrival_moment
+            partition by sequence_hash, sequence_id, epoch order by session, position, arrival_moment
             rows between unbounded preceding and current row
         )
 

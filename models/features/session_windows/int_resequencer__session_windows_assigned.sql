@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('session_windows')) }}
 
 {#- Dynamic sessions: in which of them each message is. -#}
 with admitted as (
@@ -16,7 +16,7 @@ order_groups as (
 
 tumbling as (
 
-    select * from {{ ref('int_resequencer__tumbling_window_starts') }}
+    select * from {{ ref_or_empty('int_resequencer__tumbling_window_starts') }} as tumbling_window_starts
 
 ),
 
@@ -46,7 +46,7 @@ beginning as (
     from active
     window
         before_this as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by arrival_moment
+            partition by sequence_hash, sequence_id, epoch order by arrival_moment
             rows between unbounded preceding and 1 preceding
         )
 
@@ -64,7 +64,7 @@ final as (
     from beginning
     window
         up_to_here as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by arrival_moment
+            partition by sequence_hash, sequence_id, epoch order by arrival_moment
             rows between unbounded preceding and current row
         )
 

@@ -1,8 +1,6 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('tumbling_windows')) }}
 
 {#- When tumbling sessions began: a fold over the times of arrival, since each start depends on the last. -#}
--- depends_on: {{ ref('int_resequencer__entries_bounds_checked') }}, {{ ref('int_resequencer__order_groups') }}
-{% if has_mode('is_tumbling') %}
 with admitted as (
 
     select * from {{ ref('int_resequencer__entries_bounds_checked') }}
@@ -36,17 +34,5 @@ final as (
     group by admitted.sequence_hash, admitted.sequence_id, order_groups.session_us
 
 )
-{% else %}
-with final as (
-
-    -- No session tumbles.
-    select
-        cast(null as bigint) as sequence_hash,
-        cast(null as string) as sequence_id,
-        cast(null as array<bigint>) as session_starts
-    where false
-
-)
-{% endif %}
 
 select * from final

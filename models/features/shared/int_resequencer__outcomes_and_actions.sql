@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     What has been reported (deliveries) and asked (actions), and when it counts: as an arrival, not before the clock of the run before the

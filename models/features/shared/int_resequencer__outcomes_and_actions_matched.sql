@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#- Each delivery and action with the sequence it is about, and of a delivery the message, or with what is wrong with it. -#}
 with reported as (
@@ -21,7 +21,7 @@ carried as (
 
 resent as (
 
-    select * from {{ ref('int_resequencer__resend_targets') }}
+    select * from {{ ref_or_empty('int_resequencer__resend_targets') }} as resend_targets
 
 ),
 

@@ -22,7 +22,7 @@ models:
         description: The moment at which what stands in line just below it is ready. Null where neighbours mean nothing.
 
 unit_tests:
-  - name: int_resequencer__ready_times_unioned__of_the_kernels_in_use
+  - name: int_resequencer__ready_times_unioned__of_the_algorithms_in_use
     model: int_resequencer__ready_times_unioned
     description: One ruleset of numbers without gaps and one that bakes; no ruleset has sessions, or says what its messages follow, so those algorithms are not read.
     overrides:
@@ -37,17 +37,16 @@ unit_tests:
               'message' as kind, 'contiguous' as algorithm, 1L as sequence_hash, 'orders' as order_group, 'orders' as sequence_id, 1L as epoch,
               null as is_orderable, null as is_new, null as position, null as sequence_number, null as key_value, null as start_position, null as arrival_moment,
               null as rejection_outlet, null as rejected_as, null as message, null as extras, null as skipped, null as threshold, null as last,
-              null as is_eligible, null as is_first_copy, null as is_first_real_copy, null as is_late, true as is_accepted, null as is_at_threshold,
-              null as gap_deadline_us, null as gap_seen_us, null as previous_accepted, null as received_below, null as enclosing_range, named_struct('us', 1L) as ready_moment,
-              null as previous_ready_moment, 1L as release_position, null as stand_ins, null as suspension, null as claimed_at, null as is_claimed,
-              null as writes_state, null as session_end_us
+              null as is_eligible, null as is_first_copy, null as is_first_real_copy, null as is_late, true as is_accepted,
+              null as gap_seen_us, null as previous_accepted, null as received_below, null as enclosing_range, named_struct('us', 1L) as ready_moment,
+              null as previous_ready_moment, 1L as release_position, null as stand_ins, null as suspension, null as writes_state
       - input: ref('int_resequencer__sorted_ready_times')
         format: sql
         rows: |
           select
               null as session_end_us, null as writes_state, null as is_claimed, null as claimed_at, null as suspension, null as stand_ins,
               1L as release_position, null as previous_ready_moment, named_struct('us', 2L) as ready_moment, null as enclosing_range, null as received_below, null as previous_accepted,
-              null as gap_seen_us, null as gap_deadline_us, null as is_at_threshold, true as is_accepted, null as is_late, null as is_first_real_copy,
+              null as gap_seen_us, true as is_accepted, null as is_late, null as is_first_real_copy,
               null as is_first_copy, null as is_eligible, null as last, null as threshold, null as skipped, null as extras, null as message, null as rejected_as,
               null as rejection_outlet, null as arrival_moment, null as start_position, null as key_value, null as sequence_number, null as position,
               null as is_new, null as is_orderable, 1L as epoch, 'readings' as sequence_id, 'readings' as order_group, 1L as sequence_hash, 'sorted' as algorithm,
@@ -59,8 +58,8 @@ unit_tests:
               'message' as kind, 'sessions' as algorithm, 1L as sequence_hash, 'visits' as order_group, 'visits' as sequence_id, 1L as epoch, null as is_orderable,
               null as is_new, null as position, null as sequence_number, null as key_value, null as start_position, null as arrival_moment,
               null as rejection_outlet, null as rejected_as, null as message, null as extras, null as skipped, null as threshold, null as last,
-              null as is_eligible, null as is_first_copy, null as is_first_real_copy, null as is_late, true as is_accepted, null as is_at_threshold,
-              null as gap_deadline_us, null as gap_seen_us, null as previous_accepted, null as received_below, null as enclosing_range, named_struct('us', 3L) as ready_moment,
+              null as is_eligible, null as is_first_copy, null as is_first_real_copy, null as is_late, true as is_accepted,
+              null as gap_seen_us, null as previous_accepted, null as received_below, null as enclosing_range, named_struct('us', 3L) as ready_moment,
               null as previous_ready_moment, 1L as release_position, null as stand_ins, null as suspension, null as claimed_at, null as is_claimed,
               null as writes_state, null as session_end_us
       - input: ref('int_resequencer__linked_ready_times')
@@ -70,8 +69,8 @@ unit_tests:
               'message' as kind, 'linked' as algorithm, 1L as sequence_hash, 'books' as order_group, 'books' as sequence_id, 1L as epoch, null as is_orderable,
               null as is_new, null as position, null as sequence_number, null as key_value, null as start_position, null as arrival_moment,
               null as rejection_outlet, null as rejected_as, null as message, null as extras, null as skipped, null as threshold, null as last,
-              null as is_eligible, null as is_first_copy, null as is_first_real_copy, null as is_late, true as is_accepted, null as is_at_threshold,
-              null as gap_deadline_us, null as gap_seen_us, null as previous_accepted, null as received_below, null as enclosing_range, named_struct('us', 4L) as ready_moment,
+              null as is_eligible, null as is_first_copy, null as is_first_real_copy, null as is_late, true as is_accepted,
+              null as gap_seen_us, null as previous_accepted, null as received_below, null as enclosing_range, named_struct('us', 4L) as ready_moment,
               null as previous_ready_moment, 1L as release_position, null as stand_ins, null as suspension, null as claimed_at, null as is_claimed,
               null as writes_state, null as session_end_us
     expect:

@@ -1,8 +1,8 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('sorted_keys')) }}
 
 with verdicts as (
 
-    select * from {{ ref('int_resequencer__verdicts') }}
+    select * from {{ ref('int_resequencer__verdicts_with_gaps') }}
 
 ),
 
@@ -17,7 +17,7 @@ final as (
         position,
         collect_set(message.message_id) as message_ids
     from verdicts
-    where algorithm = 'sorted' and kind = 'message' and is_ready and {{ ('sorted' in algorithms()) | tojson }}
+    where algorithm = 'sorted' and kind = 'message' and is_ready
     group by sequence_hash, sequence_id, epoch, position
 
 )

@@ -26,7 +26,7 @@ unit_tests:
         resequencer__policies: []
         resequencer__rulesets: [{name: readings, key_type: long, bake_time: 10s}]
     given:
-      - input: ref('int_resequencer__verdicts')
+      - input: ref('int_resequencer__verdicts_with_gaps')
         format: sql
         rows: |
           select 1L as sequence_hash, 'g' as sequence_id, 1L as epoch, algorithm, kind, cast(position as bigint) as position, is_ready, named_struct('message_id', id) as message

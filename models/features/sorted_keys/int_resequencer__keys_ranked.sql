@@ -1,14 +1,13 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('ranked_keys')) }}
 
 {#- Keys that are values (double, decimal, string, two parts): their position is their rank in the sequence, in this run. -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}
+-- computed once
 with entries as (
 
-    select * from {{ ref('int_resequencer__entries_positioned') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('is_ranked') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -70,12 +69,5 @@ final as (
     left join order_groups on ranked.order_group = order_groups.order_group
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

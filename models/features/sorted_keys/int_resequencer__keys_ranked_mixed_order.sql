@@ -1,14 +1,13 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('mixed_order')) }}
 
 {#- Keys of two parts that are ordered one up and the other down: they are ranked again. -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}
+-- computed once
 with entries as (
 
-    select * from {{ ref('int_resequencer__keys_ranked') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('differs_in_order') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -79,12 +78,5 @@ final as (
     from ranked
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

@@ -29,7 +29,7 @@ unit_tests:
         rows: |
           select order_group, order_group = 'down_up' as is_descending, order_group <> 'same_way' as differs_in_order
           from values ('up_down'), ('down_up'), ('same_way') as order_groups (order_group)
-      - input: ref('int_resequencer__keys_ranked')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('sorted_keys')) }}
 
 {#- Keys of which only the order is known: what stands above each of them. -#}
 with admitted as (
@@ -14,7 +14,9 @@ baking as (
     -- A claim is a threshold from its arrival on.
     select
         *,
-        coalesce(case when deadline_us = arrival_moment.us then arrival_moment end, {{ moment_of_timer('deadline_us') }}) as deadline_moment,
+        {{ deadline_moment() }} as deadline_moment,
+        -- A range frame would overflow at the largest bigint.
+        nullif(position, 9223372036854775807) as descending_sort_key,
         case when kind = 'claim' and position is not null then arrival_moment end as claims_at
     from admitted
 
@@ -36,19 +38,19 @@ final as (
     from baking
     window
         above as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first
+            partition by sequence_hash, sequence_id, epoch order by descending_sort_key desc nulls first
             range between unbounded preceding and 1 preceding
         ),
         at_or_above as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first
+            partition by sequence_hash, sequence_id, epoch order by descending_sort_key desc nulls first
             range between unbounded preceding and current row
         ),
         before_this as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
+            partition by sequence_hash, sequence_id, epoch order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
             rows between unbounded preceding and 1 preceding
         ),
         whole_sequence as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
+            partition by sequence_hash, sequence_id, epoch order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
             rows between unbounded preceding and unbounded following
         )
 

@@ -38,7 +38,7 @@ unit_tests:
         format: sql
         rows: |
           select
-              'sorted' as algorithm, 1L as sequence_hash, name as sequence_id, 1L as epoch, true as is_orderable, kind, cast(key as bigint) as position, cast(key as bigint) as descending_sort_key,
+              'sorted' as algorithm, 1L as sequence_hash, name as sequence_id, 1L as epoch, true as is_orderable, kind, cast(key as bigint) as position,
               id as dedupe_id, named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
               cast(at + bake as bigint) as deadline_us, kind = 'message' as is_eligible, kind = 'message' as reveals_gaps,
               case when name in ('threshold', 'carried') then 4L end as threshold, case when name in ('threshold', 'carried') then 2L else 0L end as released_before,

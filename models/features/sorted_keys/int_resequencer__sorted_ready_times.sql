@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('sorted_keys')) }}
 
 {#- Keys of which only the order is known: each message waits for its own bake time. -#}
 with compared as (
@@ -90,13 +90,13 @@ final as (
         cast(null as bigint) as session_end_us
     from claimed
     window
-        by_number as (partition by sequence_hash, sequence_id, epoch, algorithm order by position, arrival_moment),
+        by_number as (partition by sequence_hash, sequence_id, epoch order by position, arrival_moment),
         up_to_here as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by position, arrival_moment
+            partition by sequence_hash, sequence_id, epoch order by position, arrival_moment
             rows between unbounded preceding and current row
         ),
         before_this as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by position, arrival_moment
+            partition by sequence_hash, sequence_id, epoch order by position, arrival_moment
             rows between unbounded preceding and 1 preceding
         )
 

@@ -1,17 +1,15 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('stand_ins')) }}
 
 {#-
     Gaps that are stood in for (on_gap: stand_in), and those too large for it: what is above them waits, in this run and in all later
     ones, until what is missing there has come. The first message of each number is in line there, and nothing of it is late.
 -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}, {{ ref('int_resequencer__current_batch') }}
 with timely as (
 
-    select * from {{ ref('int_resequencer__entries_flagged_late') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('max_stand_ins') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -40,11 +38,11 @@ neighbours as (
     left join order_groups on timely.order_group = order_groups.order_group
     window
         before_this as (
-            partition by timely.sequence_hash, timely.sequence_id, timely.epoch, timely.algorithm order by timely.position, timely.arrival_moment
+            partition by timely.sequence_hash, timely.sequence_id, timely.epoch order by timely.position, timely.arrival_moment
             rows between unbounded preceding and 1 preceding
         ),
         whole_sequence as (
-            partition by timely.sequence_hash, timely.sequence_id, timely.epoch, timely.algorithm order by timely.position, timely.arrival_moment
+            partition by timely.sequence_hash, timely.sequence_id, timely.epoch order by timely.position, timely.arrival_moment
             rows between unbounded preceding and unbounded following
         )
 
@@ -69,12 +67,12 @@ suspending as (
         *,
         min(
             case
-                when gap_width > max_stand_ins and gap_deadline_us <= (select batch.clock_us from batch)
+                when gap_width > max_stand_ins and gap_deadline.us <= (select batch.clock_us from batch)
                     then struct(gap_start as from_position, position as below_position)
             end
         ) over whole_sequence as suspends
     from gaps
-    window whole_sequence as (partition by sequence_hash, sequence_id, epoch, algorithm)
+    window whole_sequence as (partition by sequence_hash, sequence_id, epoch)
 
 ),
 
@@ -82,27 +80,17 @@ final as (
 
     select
         * except (
-            is_accepted, is_late, gap_deadline_us, max_stand_ins, suspended_before, gap_start, gap_width, suspends
+            is_accepted, is_late, gap_deadline, places, max_stand_ins, suspended_before, gap_start, gap_width, suspends
         ),
         is_accepted or coalesce(is_first_copy and position >= suspends.from_position, false) as is_accepted,
         is_late and not coalesce(position >= suspends.from_position, false) as is_late,
         -- What goes on from below the gap is free.
-        case when not coalesce(position >= coalesce(suspended_before, suspends).from_position, false) then gap_deadline_us end as gap_deadline_us,
+        case when not coalesce(position >= coalesce(suspended_before, suspends).from_position, false) then gap_deadline end as gap_deadline,
         coalesce(suspended_before, suspends) as suspension,
-        case when kind = 'message' and gap_width between 1 and max_stand_ins and not coalesce(position >= suspends.from_position, false) then cast(gap_width as bigint) else 0 end as stand_ins
+        case when kind = 'message' and gap_width between 1 and max_stand_ins and not coalesce(position >= suspends.from_position, false) then cast(gap_width as bigint) else 0 end as stand_ins,
+        places + stand_ins as places
     from suspending
 
 )
-{% else %}
-final as (
-
-    select
-        *,
-        cast(null as {{ row_type('suspension') }}) as suspension,
-        cast(0 as bigint) as stand_ins
-    from timely
-
-)
-{% endif %}
 
 select * from final

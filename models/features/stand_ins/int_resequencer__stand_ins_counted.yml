@@ -12,7 +12,7 @@ models:
         description: Whether it can still be released in order, which in a suspended part is so for the first entry of each number.
       - name: is_late
         description: Whether something above it had baked when it arrived. False in a suspended part.
-      - name: gap_deadline_us
+      - name: gap_deadline
         description: When the first entry at or above it has baked, in microseconds since 1970. Null in a suspended part, where nothing bakes.
       - name: suspension
         description: The gap for which the sequence waits, from its first position (from_position) to the position that waits above it (below_position). Null if it does not.
@@ -46,7 +46,8 @@ unit_tests:
           select
               'contiguous' as algorithm, 1L as sequence_hash, name as sequence_id, 1L as epoch, case name when 'skips' then name else 'stands_in' end as order_group,
               kind, cast(position as bigint) as position, named_struct('us', at) as arrival_moment, 1L as start_position,
-              kind = 'message' as is_first_copy, is_accepted, kind = 'message' and not is_accepted as is_late, cast(baked as bigint) as gap_deadline_us,
+              kind = 'message' as is_first_copy, is_accepted, kind = 'message' and not is_accepted as is_late, 1L as places,
+              if(baked is null, null, named_struct('us', baked)) as gap_deadline,
               named_struct(
                   'state', case when kind = 'state' then named_struct('suspended_at', case when name = 'carried' then 4L end, 'suspended_by', 9L, 'left_threshold', 3L) end,
                   'ready_moment', case when name = 'ready_before' and position = 4 then named_struct('us', 1L) end
@@ -69,16 +70,16 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {sequence_id: fits, kind: message, position: 1, is_accepted: true, is_late: false, gap_deadline_us: 11, suspension: null, stand_ins: 0}
-        - {sequence_id: fits, kind: message, position: 4, is_accepted: true, is_late: false, gap_deadline_us: 12, suspension: null, stand_ins: 2}
-        - {sequence_id: fits, kind: message, position: 5, is_accepted: true, is_late: false, gap_deadline_us: 13, suspension: null, stand_ins: 0}
-        - {sequence_id: too_large, kind: message, position: 1, is_accepted: true, is_late: false, gap_deadline_us: 10, suspension: 'struct(2, 5)', stand_ins: 0}
-        - {sequence_id: too_large, kind: message, position: 3, is_accepted: true, is_late: false, gap_deadline_us: null, suspension: 'struct(2, 5)', stand_ins: 0}
-        - {sequence_id: too_large, kind: message, position: 5, is_accepted: true, is_late: false, gap_deadline_us: null, suspension: 'struct(2, 5)', stand_ins: 0}
-        - {sequence_id: not_baked, kind: message, position: 5, is_accepted: true, is_late: false, gap_deadline_us: 101, suspension: null, stand_ins: 0}
-        - {sequence_id: carried, kind: state, position: 3, is_accepted: false, is_late: false, gap_deadline_us: null, suspension: 'struct(4, 9)', stand_ins: 0}
-        - {sequence_id: carried, kind: message, position: 9, is_accepted: true, is_late: false, gap_deadline_us: null, suspension: 'struct(4, 9)', stand_ins: 0}
-        - {sequence_id: ready_before, kind: state, position: 4, is_accepted: false, is_late: false, gap_deadline_us: null, suspension: null, stand_ins: 0}
-        - {sequence_id: ready_before, kind: message, position: 4, is_accepted: false, is_late: true, gap_deadline_us: null, suspension: null, stand_ins: 0}
-        - {sequence_id: ready_before, kind: message, position: 6, is_accepted: true, is_late: false, gap_deadline_us: 11, suspension: null, stand_ins: 1}
-        - {sequence_id: skips, kind: message, position: 3, is_accepted: true, is_late: false, gap_deadline_us: 11, suspension: null, stand_ins: 0}
+        - {sequence_id: fits, kind: message, position: 1, is_accepted: true, is_late: false, gap_deadline: struct(11), suspension: null, stand_ins: 0}
+        - {sequence_id: fits, kind: message, position: 4, is_accepted: true, is_late: false, gap_deadline: struct(12), suspension: null, stand_ins: 2}
+        - {sequence_id: fits, kind: message, position: 5, is_accepted: true, is_late: false, gap_deadline: struct(13), suspension: null, stand_ins: 0}
+        - {sequence_id: too_large, kind: message, position: 1, is_accepted: true, is_late: false, gap_deadline: struct(10), suspension: 'struct(2, 5)', stand_ins: 0}
+        - {sequence_id: too_large, kind: message, position: 3, is_accepted: true, is_late: false, gap_deadline: null, suspension: 'struct(2, 5)', stand_ins: 0}
+        - {sequence_id: too_large, kind: message, position: 5, is_accepted: true, is_late: false, gap_deadline: null, suspension: 'struct(2, 5)', stand_ins: 0}
+        - {sequence_id: not_baked, kind: message, position: 5, is_accepted: true, is_late: false, gap_deadline: struct(101), suspension: null, stand_ins: 0}
+        - {sequence_id: carried, kind: state, position: 3, is_accepted: false, is_late: false, gap_deadline: null, suspension: 'struct(4, 9)', stand_ins: 0}
+        - {sequence_id: carried, kind: message, position: 9, is_accepted: true, is_late: false, gap_deadline: null, suspension: 'struct(4, 9)', stand_ins: 0}
+        - {sequence_id: ready_before, kind: state, position: 4, is_accepted: false, is_late: false, gap_deadline: null, suspension: null, stand_ins: 0}
+        - {sequence_id: ready_before, kind: message, position: 4, is_accepted: false, is_late: true, gap_deadline: null, suspension: null, stand_ins: 0}
+        - {sequence_id: ready_before, kind: message, position: 6, is_accepted: true, is_late: false, gap_deadline: struct(11), suspension: null, stand_ins: 1}
+        - {sequence_id: skips, kind: message, position: 3, is_accepted: true, is_late: false, gap_deadline: struct(11), suspension: null, stand_ins: 0}

@@ -1,17 +1,15 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('start_after')) }}
 
 {#-
     Sequences that begin with the smallest number that has come some time after the first arrival (start_after). Until then nothing bakes; at that
     moment that number has baked, and so has what would have until then. The rest is as with any bake time.
 -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}, {{ ref('int_resequencer__current_batch') }}
 with admitted as (
 
-    select * from {{ ref('int_resequencer__entries_bounds_checked') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('start_after_us') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -51,7 +49,7 @@ timed as (
     from waiting
     window
         whole_sequence as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
+            partition by sequence_hash, sequence_id, epoch order by position desc, arrival_moment asc
             rows between unbounded preceding and unbounded following
         )
 
@@ -66,7 +64,7 @@ numbered as (
     from timed
     window
         whole_sequence as (
-            partition by sequence_hash, sequence_id, epoch, algorithm order by descending_sort_key desc nulls first, dedupe_id asc, arrival_moment asc
+            partition by sequence_hash, sequence_id, epoch order by position desc, arrival_moment asc
             rows between unbounded preceding and unbounded following
         )
 
@@ -96,12 +94,5 @@ final as (
     from baking
 
 )
-{% else %}
-final as (
-
-    select * from admitted
-
-)
-{% endif %}
 
 select * from final

@@ -1,15 +1,13 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('unique_ids')) }}
 
 {#- Ids that are unique for some time (unique_ids): the same one again within it, from its first on, is a repeat, whatever its key. -#}
 {#- The ledger remembers the first ones (seen), each in the batch that it came in. -#}
--- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__order_groups') }}
 with entries as (
 
-    select * from {{ ref('int_resequencer__entries_with_actions') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('unique_us') %}
 batch as (
 
     select * from {{ ref('int_resequencer__current_batch') }}
@@ -109,21 +107,11 @@ found as (
 final as (
 
     select
-        * except (extras, is_first_copy),
-        coalesce(not is_first_copy, false) as repeats_id,
+        * except (extras, is_first_copy, rejected_as),
+        case when not is_first_copy then 'duplicate' else rejected_as end as rejected_as,
         case when is_first_copy then {{ extras_with(is_first_of_id='true') }} else extras end as extras
     from found
 
 )
-{% else %}
-final as (
-
-    select
-        *,
-        false as repeats_id
-    from entries
-
-)
-{% endif %}
 
 select * from final

@@ -34,10 +34,11 @@ unit_tests:
         format: sql
         rows: |
           select order_group, case when order_group = 'unique' then 10L end as unique_us from values ('unique'), ('others') as order_groups (order_group)
-      - input: ref('int_resequencer__entries_with_actions')
+      - input: ref('int_resequencer__entries_unioned')
         format: sql
         rows: |
           select
+              cast(null as string) as rejected_as,
               'message' as kind, true as is_new, case id when 'o' then 'others' else 'unique' end as order_group, name as sequence_id, cast(null as string) as rejection_outlet,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
               named_struct('message_id', id) as message, {% raw %}{{ row_of('extras', is_first_of_id="case when id = 'c' then false end") }}{% endraw %} as extras
@@ -46,10 +47,10 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {sequence_id: s, arrival_moment: 'struct(1, 1, 1, 1, 1)', repeats_id: false}
-        - {sequence_id: t, arrival_moment: 'struct(10, 1, 10, 1, 10)', repeats_id: true}
-        - {sequence_id: s, arrival_moment: 'struct(11, 1, 11, 1, 11)', repeats_id: false}
-        - {sequence_id: s, arrival_moment: 'struct(9, 1, 9, 1, 9)', repeats_id: true}
-        - {sequence_id: s, arrival_moment: 'struct(2, 1, 2, 1, 2)', repeats_id: false}
-        - {sequence_id: s, arrival_moment: 'struct(1, 1, 1, 1, 1)', repeats_id: false}
-        - {sequence_id: s, arrival_moment: 'struct(2, 1, 2, 1, 2)', repeats_id: false}
+        - {sequence_id: s, arrival_moment: 'struct(1, 1, 1, 1, 1)', rejected_as: null}
+        - {sequence_id: t, arrival_moment: 'struct(10, 1, 10, 1, 10)', rejected_as: duplicate}
+        - {sequence_id: s, arrival_moment: 'struct(11, 1, 11, 1, 11)', rejected_as: null}
+        - {sequence_id: s, arrival_moment: 'struct(9, 1, 9, 1, 9)', rejected_as: duplicate}
+        - {sequence_id: s, arrival_moment: 'struct(2, 1, 2, 1, 2)', rejected_as: null}
+        - {sequence_id: s, arrival_moment: 'struct(1, 1, 1, 1, 1)', rejected_as: null}
+        - {sequence_id: s, arrival_moment: 'struct(2, 1, 2, 1, 2)', rejected_as: null}

@@ -1,14 +1,13 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('wraparound')) }}
 
 {#- Counters that wrap (wrap_at): their position goes on counting (RFC 1982, serial number arithmetic). -#}
--- depends_on: {{ ref('int_resequencer__order_groups') }}
+-- computed once
 with entries as (
 
-    select * from {{ ref('int_resequencer__arrivals_numbered') }}
+    select * from {{ previous_step() }}
 
 ),
 
-{% if has_mode('wrap_at') %}
 order_groups as (
 
     select * from {{ ref('int_resequencer__order_groups') }}
@@ -70,12 +69,5 @@ final as (
     window up_to_here as (partition by sequence_hash, sequence_id order by arrival_moment rows between unbounded preceding and current row)
 
 )
-{% else %}
-final as (
-
-    select * from entries
-
-)
-{% endif %}
 
 select * from final

@@ -29,7 +29,7 @@ unit_tests:
         rows: |
           select order_group, case order_group when 'wraps' then 16L when 'from_one' then 17L end as wrap_at, case order_group when 'from_one' then 1L else 0L end as wrap_to, false as follows
           from values ('wraps'), ('from_one'), ('plain') as order_groups (order_group)
-      - input: ref('int_resequencer__arrivals_numbered')
+      - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |
           select

@@ -1,0 +1,4 @@
+{% macro body_hash(body) -%}
+    {#- Two messages of one number have the same contents if this bigint is equal. Otherwise the second is a conflicting_duplicate. -#}
+    xxhash64({{ body }})
+{%- endmacro %}

@@ -1,0 +1,25 @@
+version: 2
+
+models:
+  - name: int_resequencer__epochs_cleared
+    description: >
+      One row per entry, without an epoch if it is new.
+    columns:
+      - name: epoch
+        description: The stored epoch, or null.
+
+unit_tests:
+  - name: int_resequencer__epochs_cleared__new_and_carried
+    model: int_resequencer__epochs_cleared
+    description: A carried entry keeps its epoch.
+    given:
+      - input: ref('int_resequencer__entries_positioned')
+        format: sql
+        rows: |
+          select * from values ('new', 1, null), ('carried', 2, 2) as entries (name, epoch, stored_epoch)
+    expect:
+      format: csv
+      rows: |
+        name,epoch
+        new,
+        carried,2
