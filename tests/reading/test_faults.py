@@ -145,3 +145,11 @@ def test_envelopes_in_a_line_are_split_for_the_setting_records():
 def test_a_fault_in_every_line_is_not_read_again_and_again(format, line):
     """Reading on from each line to the end of the file would take hours."""
     assert len(read(HEADER + line * 5000 + "x\n", format)) >= 2
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_a_byte_order_mark_that_contradicts_the_option(encoding):
+    content = f"{HEADER}1,café".encode(encoding)
+    (failure,) = read(content, "csv", {"encoding": "windows-1252"})
+    assert "options.encoding says cp1252" in failure.fault
+    assert fields_of(read(content, "csv", {"encoding": encoding}))[0]["body"] == "café"

@@ -151,7 +151,14 @@ def decoded(file: File, settings: Settings) -> Iterator[str]:
     for magic, what in _NO_TEXT.items():
         if head.startswith(magic):
             raise BrokenFileError(f"it is {what}")
-    decoder = codecs.getincrementaldecoder(encoding_of(head, settings))("resequencer.keep")
+    encoding = encoding_of(head, settings)
+    marked = next((name for name in ("utf-8", *_ENCODINGS) if head.startswith("\ufeff".encode(name))), "")
+    if not encoding.startswith(marked):
+        raise BrokenFileError(
+            f"its byte order mark says {marked}, and options.encoding says {encoding}"
+            ". Fix: remove the option, or save the file in that encoding"
+        )
+    decoder = codecs.getincrementaldecoder(encoding)("resequencer.keep")
     texts = filter(None, map(decoder.decode, chain([head], chunks)))
     if first := next(texts, "").removeprefix("\ufeff"):
         yield first
