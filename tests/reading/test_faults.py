@@ -153,3 +153,17 @@ def test_a_byte_order_mark_that_contradicts_the_option(encoding):
     (failure,) = read(content, "csv", {"encoding": "windows-1252"})
     assert "options.encoding says cp1252" in failure.fault
     assert fields_of(read(content, "csv", {"encoding": encoding}))[0]["body"] == "café"
+
+
+@pytest.mark.parametrize("format", ["json", "text"])
+def test_gzip_within_gzip(format):
+    content = gzip.compress(b"".join(gzip.compress(f"{line}\n".encode()) for line in (A, B)))
+    assert [record.text for record in taken(content, settings_of(format), name="a.gz")[1]] == [A, B]
+
+
+@pytest.mark.parametrize(
+    ("start", "words"), [(b"\xd0\xcf\x11\xe0", "Excel"), (b"\xfd7zXZ\0", "xz"), (b"7z\xbc\xaf", "7z")]
+)
+def test_a_file_that_is_no_text_is_named(start, words):
+    (failure,) = read(start + f"\n{A}\n".encode(), "json")
+    assert words in failure.fault

@@ -28,6 +28,9 @@ _COMPRESSIONS = {
 }
 _NO_TEXT = {
     b"PK\x03\x04": "a zip archive or an Excel workbook. Fix: unpack it, or save it as CSV",
+    b"\xd0\xcf\x11\xe0": "an Excel workbook or another Office file. Fix: save it as CSV",
+    b"\xfd7zXZ\0": "compressed with xz. Fix: compress it with gzip",
+    b"7z\xbc\xaf": "a 7z archive. Fix: unpack it",
     b"PAR1\x15": "a Parquet file. Fix: set format: parquet",
     b"Obj\x01": "an Avro file. Fix: set format: avro",
     b"\x28\xb5\x2f\xfd": "compressed with Zstandard. Fix: compress it with gzip",
@@ -116,7 +119,7 @@ def compression_of(file: File) -> str | None:
     return next((name for name, magic in _COMPRESSIONS.items() if magic.match(head)), None)
 
 
-def unpacked(file: File) -> Iterator[bytes]:
+def unpacked(file: File, twice: bool = False) -> Iterator[bytes]:
     """Yield the bytes without their compression. Raises BrokenFileError after all that can be read."""
     compression = compression_of(file)
     if compression is None:
@@ -126,6 +129,9 @@ def unpacked(file: File) -> Iterator[bytes]:
         listed: Any = _Listed(stream, file)
         packed = gzip.GzipFile(fileobj=listed) if compression == "gzip" else bz2.BZ2File(listed)
         try:
+            # Firehose may compress what CloudWatch Logs has compressed already.
+            if twice and packed.peek(2).startswith(b"\x1f\x8b"):
+                packed = gzip.GzipFile(fileobj=packed, mode="rb")
             # `read` would drop the bytes that it has unpacked when it meets a fault.
             yield from iter(lambda: packed.read1(CHUNK_SIZE), b"")
         except (EOFError, OSError, zlib.error) as error:
@@ -144,7 +150,7 @@ def encoding_of(head: bytes, settings: Settings) -> str:
 
 def decoded(file: File, settings: Settings) -> Iterator[str]:
     """Yield the text in chunks that are not empty, without a byte order mark."""
-    chunks = unpacked(file)
+    chunks = unpacked(file, twice=True)
     head = next(chunks, b"")
     while len(head) < 8 and (more := next(chunks, None)):
         head += more
