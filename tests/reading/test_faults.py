@@ -167,3 +167,11 @@ def test_gzip_within_gzip(format):
 def test_a_file_that_is_no_text_is_named(start, words):
     (failure,) = read(start + f"\n{A}\n".encode(), "json")
     assert words in failure.fault
+
+
+def test_two_separators_that_fit_a_file_without_a_header():
+    content, options = "1;2,5;a", {"header": "false"}
+    assert "options.sep" in read(content + "\n", "csv", options)[0].fault
+    assert fields_of(read(content, "csv", options | {"sep": ";"}))[0]["_c1"] == "2,5"
+    assert fields_of(read(content, "csv", options, declared=["a", "b", "c"]))[0]["b"] == "2,5"
+    assert fields_of(read("1,MSH|a|b", "csv", options))[0]["_c1"] == "MSH|a|b"

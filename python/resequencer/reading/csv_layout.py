@@ -93,6 +93,13 @@ def _without_header(tables: dict[Dialect, list[Row]], first_line: int, settings:
 
     fitting = (dialect for dialect in tables if width(dialect) == len(settings.declared) > 0)
     dialect = next(fitting, None) or next((one for one in tables if width(one) > 1), next(iter(tables)))
+    # Decimal commas split `1;2,5;a` evenly, too. A `|` is no rival, because HL7 bodies are full of them.
+    for rival, rows in tables.items():
+        is_even = all(len(row.cells) == width(rival) for row in rows)
+        fits = width(rival) == len(settings.declared) if settings.declared else width(rival) >= width(dialect)
+        if rival != dialect and rival.separator != "|" and width(rival) > 1 and is_even and fits:
+            fault = f"the separator may be {dialect.separator!r} or {rival.separator!r}. Fix: set options.sep"
+            return Layout(dialect, [], first_line, fault=fault)
     return Layout(dialect, settings.declared or column_names([""] * width(dialect)), first_line)
 
 
@@ -121,7 +128,8 @@ def _with_header(tables: dict[Dialect, list[Row]], first_line: int, settings: Se
         return Layout(dialect, [], first_line, fault="the file looks like JSON. Fix: set format: json")
     fault = (
         f"the file has no header with a known column. Its first line is: {first.text[:200]}. Fix: map its"
-        " columns in resequencer__columns; for a file without a header, set options.header: false and schema"
+        " columns in resequencer__columns, or set options.sep"
+        "; for a file without a header, set options.header: false and schema"
     )
     return Layout(dialect, [], first_line, fault=fault)
 
