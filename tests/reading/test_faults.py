@@ -175,3 +175,16 @@ def test_two_separators_that_fit_a_file_without_a_header():
     assert fields_of(read(content, "csv", options | {"sep": ";"}))[0]["_c1"] == "2,5"
     assert fields_of(read(content, "csv", options, declared=["a", "b", "c"]))[0]["b"] == "2,5"
     assert fields_of(read("1,MSH|a|b", "csv", options))[0]["_c1"] == "MSH|a|b"
+
+
+@pytest.mark.parametrize(
+    ("format", "content"),
+    [
+        ("csv", f'{HEADER}1,a\n"body","message_id"\nb,2\n'),
+        ("csv", f"sep=,\n{HEADER}1,a\nsep=,\n{HEADER}2,b\n"),
+        ("csv", f"{HEADER}1,a\n{HEADER}2,b\n\x1a"),
+        ("json", f"\ufeff{A}\ufeff{B}"),
+    ],
+)
+def test_files_that_were_joined(format, content):
+    assert [fields["body"] for fields in fields_of(read(content, format))] == ["a", "b"]

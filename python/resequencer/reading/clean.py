@@ -130,9 +130,11 @@ def _csv_count(layout: Layout, block: bytes, lines: list[bytes]) -> int:
     separator, quote = dialect.separator.encode(), dialect.quote.encode()
     _require(not dialect.comment or b"\n" + dialect.comment.encode() not in b"\n" + block)
     if layout.header:
-        # The header must not come again, in any order of its columns.
-        size, letters = len(layout.header.text.encode()), sorted(layout.header.text.encode())
-        _require(not any(len(line) == size and sorted(line) == letters for line in lines[1:]))
+        # The header must not come again, in any order of its columns, with or without quotes.
+        names = sorted(layout.header.text.encode().replace(quote, b"").split(separator))
+        if block.find(max(names, key=len), len(lines[0])) >= 0:
+            _require(all(sorted(line.replace(quote, b"").split(separator)) != names for line in lines[1:]))
+    _require(b"\x1a" not in block and b"sep=" + separator not in block)
     _require(not re.search(b"\n[ \t%s]*\n" % re.escape(separator + quote), b"\n%s\n" % block))
     if quote and quote in block:
         _require(

@@ -26,6 +26,8 @@ def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = 
     trims_end = settings.is_on("ignoretrailingwhitespace")
     # Files that were joined keep their byte order marks.
     marked_header = f"\ufeff{layout.header.text}" if layout.header else None
+    # They keep their `sep=` lines as well, and Windows' `copy` ends them with Ctrl-Z.
+    seams = (f"sep={dialect.separator}", f"\ufeffsep={dialect.separator}", "\x1a")
     least, most = layout.widths(settings)
     # Files that were joined may have their columns in different orders.
     header_cells, order = set(header or ()), None
@@ -34,7 +36,7 @@ def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = 
         if len(text) > settings.max_record_size:
             yield too_long(text, line, settings)._replace(is_open=is_open)
             continue
-        if not fault and not "".join(cells).strip(" \t"):
+        if text in seams or (not fault and not "".join(cells).strip(" \t")):
             continue
         if not fault and header and (cells == header or text == marked_header):
             order = None

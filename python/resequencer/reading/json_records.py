@@ -26,7 +26,7 @@ _TO_BRACKET = re.compile(rf'(?:[^"{{}}\[\]\r\n]++|{_STRING})*')
 _TO_LINE_END = re.compile(r"[^\r\n]*+")
 _ARRAY_OF_RECORDS = re.compile(r"\[\s*+(?:[{\]]|null|\Z)")
 # Anything else after an object shows that its text is damaged, and that the object is only a part of it.
-_AFTER_RECORD = re.compile(r"[ \t]*+,?[ \t]*+(?:[{\[\]\r\n]|null|(?:n|nu|nul)?\Z)")
+_AFTER_RECORD = re.compile(r"[ \t]*+,?[ \t]*+(?:[{\[\]\r\n\ufeff]|null|(?:n|nu|nul)?\Z)")
 _AFTER_ELEMENT = re.compile(rf"[ \t]*+,(?!\s*+{_STRING}\s*+:)")
 _SCALAR = re.compile(rf'(?>(?:[^",{{}}\[\]\r\n]++|{_STRING})+)(?=[,\]\r\n])')
 _OPENING_LINE = re.compile(r"\{[ \t]*[\r\n]")
