@@ -12,23 +12,22 @@ from pyspark.errors import PySparkException
 from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema
 from pyspark.sql.types import StructType
 
-from resequencer.reading.content import File
+from resequencer.reading.content import CHUNK_SIZE, File
 
 _SYNC_SIZE = 16
 
 
 def has_values(file: File, column: str) -> bool:
-    """Return whether the statistics of a Parquet file show a value in the column."""
+    """Return whether the first rows of a Parquet file have a value in the column."""
+    # The statistics would tell, but pyarrow aborts the process where they are damaged.
     try:
         with file.opened() as stream:
-            group = pq.read_metadata(stream).row_group(0)
-    except (pa.ArrowException, OSError, IndexError):
+            parquet = pq.ParquetFile(stream, buffer_size=CHUNK_SIZE)
+            names = [name for name in parquet.schema_arrow.names if name.lower() == column]
+            first = next(parquet.iter_batches(100, [0], names, use_threads=False), ())
+            return any(values.null_count < len(values) for values in first)
+    except (pa.ArrowException, OSError, ValueError):
         return False
-    chunks = (group.column(number) for number in range(group.num_columns))
-    return any(
-        chunk.path_in_schema.lower() == column and chunk.is_stats_set and chunk.statistics.num_values > 0
-        for chunk in chunks
-    )
 
 
 def nanosecond_schema(file: File) -> str | None:
