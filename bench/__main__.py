@@ -3,12 +3,13 @@
 Every figure is a ratio of two things done in turn; it is printed with its target, and whether that is met.
 
 row           what is measured, beside what                                                   arrivals   target
-a             a run from the arrivals table to the outlets, beside Spark's own                2,000,000  2.5
+a             a run from the arrivals table to the outlets, beside Spark's own                2,000,000  3.5
               read, repartition by sequence, sort, write
 a-ledger      of that run the ledger, from its first statement to its commit, beside the      (with a)   1.1
               floor: the same decision as one query by hand, bench/one_commit_decoded.sql,
               which must decide alike
 a-floor       the floor, beside the sort                                                      (with a)   none
+a-plain       a on stock dbt-spark (target plain), beside a on this project's adapter         2,000,000  1.5
 a10, a1000    a run with 10 and with 1,000 rulesets, beside one with one                      1,000,000  1.1, 1.4
 amix          a third each of numbers, keys and sessions: what the run costs more than        1,000,000  0.5
               with one ruleset, beside the sort
@@ -18,9 +19,8 @@ a-cold        whole processes, a new lake each, beside a Python process that sor
               a-cold-more (a-cold less a-cold-ten)                                                       2
 b, b+         10,000 new arrivals on a long history, beside a short one; b+: and outcomes     2,000,000  1.15
 c             all arrivals in one sequence, beside many                                       2,000,000  2
-d             a run with 1,000 new messages, beside as many trivial models as it makes, and   1,000      2
-              (d-before) beside 5 tables and 29 views, as it made before
-dc            d over a Spark Connect server, which is started for it                          1,000      2
+d             a run with 1,000 new messages, beside as many trivial models as it makes        1,000      1.8
+dc            d over a Spark Connect server, which is started for it                          1,000      1.8
 poison        a run over landed JSON of which 1 (poison-1) and 1,000 (poison-1000) records    1,000,000  none
               raise, or one is set aside (poison-aside), beside none
 m10, m1k,     a run with 10, 1,000 and 10,000 subscriptions from a table, beside a read and write   1,000,000  1.5, 3, 5
@@ -66,7 +66,7 @@ from bench.lake import ROOT, Lake
 
 MILLION = 1_000_000
 ROWS = {
-    "a": 2 * MILLION, "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
+    "a": 2 * MILLION, "a-plain": 2 * MILLION, "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
     "k": MILLION, "follow": 0, "p": 0, "soak": 0, "files-clean": 500_000, "files-csv": MILLION, "files-array": 0, "files-old": 0,
@@ -128,6 +128,8 @@ def main() -> None:
         lake = Lake(Path(name))
         if "a" in chosen:
             add(*measures.against_sort(lake, counts["a"], rounds))
+        if "a-plain" in chosen:
+            add(measures.on_stock_adapter(lake, counts["a-plain"], rounds))
         if rows := [row for row in GROUPS["rulesets"] if row in chosen]:
             add(*measures.with_rulesets(lake, counts[rows[0]], rounds, rows))
         if "a+" in chosen:

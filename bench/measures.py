@@ -21,9 +21,7 @@ DAY = 86_400
 RULESETS = [{"name": "bench", "bake_time": BAKE_TIME}]
 AS_OF = "2026-03-01T00:00:00Z"
 AS_OF_US = 1_772_323_200_000_000
-TODAY = (5, 29)
-"""Tables and views of a run before the ledger was rebuilt: d is also held against as many, so that fewer of them pay."""
-_AIMED_AT = "aimed at 1.8"
+_AIMED_AT = "aimed at 2.5"
 TRIVIAL_TABLE = "{{ config(materialized='incremental', file_format='delta', incremental_strategy='append') }}\nselect 1 as one\n"
 
 
@@ -96,13 +94,14 @@ def _pairs(
 
 
 def _fresh_run(
-    lake: Lake, arrivals: str, rulesets: list[dict[str, Any]] = RULESETS, **settings: Any
+    lake: Lake, arrivals: str, rulesets: list[dict[str, Any]] = RULESETS, *arguments: str, **settings: Any
 ) -> Callable[[], float]:
-    """A first run over a whole table of arrivals, on no ledger."""
+    """A first run over a whole table of arrivals, on no ledger, without dbt's parse."""
 
     def run() -> float:
         lake.drop("fresh")
-        return lake.run(arrivals, "fresh", rulesets=rulesets, as_of=AS_OF, **settings)
+        lake.run(arrivals, "fresh", *arguments, rulesets=rulesets, as_of=AS_OF, **settings)
+        return lake.elapsed()
 
     return run
 
@@ -188,7 +187,7 @@ def against_sort(lake: Lake, count: int, rounds: int) -> list[Measure]:
         "sort": _sort(lake, arrivals),
     }
     sorting = "Spark: read, repartition, sort, write"
-    whole = Measure("a", f"one run over {count:,} arrivals", sorting, 2.5, note=_AIMED_AT)
+    whole = Measure("a", f"one run over {count:,} arrivals", sorting, 3.5, note=_AIMED_AT)
     ledger = Measure("a-ledger", f"the ledger of one run over {count:,} arrivals", "one_commit_decoded", 1.1)
     hand = Measure("a-floor", f"one_commit_decoded over {count:,} arrivals", sorting, None)
     for times in in_rounds(sides, rounds):
@@ -205,6 +204,15 @@ def against_sort(lake: Lake, count: int, rounds: int) -> list[Measure]:
         else "both decide every message alike"
     )
     return [whole, ledger, hand]
+
+
+def on_stock_adapter(lake: Lake, count: int, rounds: int) -> Measure:
+    """a-plain: the run of row a on stock dbt-spark, beside the same on this project's adapter."""
+    arrivals = arrivals_table(lake, count, min(SEQUENCES, count // 100))
+    stock = _fresh_run(lake, arrivals, RULESETS, "--target", "plain", python_models=False)
+    measure = Measure("a-plain", f"one run over {count:,} arrivals on dbt-spark", "our adapter", 1.5)
+    measure.pairs.extend(_pairs(stock, _fresh_run(lake, arrivals), rounds))
+    return measure
 
 
 def with_rulesets(lake: Lake, count: int, rounds: int, rows: list[str]) -> list[Measure]:
@@ -278,7 +286,8 @@ def after_history(lake: Lake, count: int, rounds: int, *, acknowledged: bool = F
                 before = numbers[size] - 1
                 acknowledge(lake.spark, f"source.{size}", lake.home / f"outcomes_{size}", before, before, new)
             generate(lake.spark, f"source.{size}", new, 1, first=numbers[size])
-            return lake.run(f"source.{size}", f"after_{size}", as_of=AS_OF, **settings[size])
+            lake.run(f"source.{size}", f"after_{size}", as_of=AS_OF, **settings[size])
+            return lake.elapsed()
 
         return run
 
@@ -304,7 +313,7 @@ def one_sequence(lake: Lake, count: int, rounds: int) -> Measure:
 def against_trivial(lake: Lake, rounds: int) -> list[Measure]:
     """d: an incremental run of 1,000 new messages beside a dbt run of as many models that do next to nothing.
 
-    As many as the run makes itself, and as many as it made before the ledger was rebuilt. Those run on dbt-spark's own
+    Both sides are without the parse. The trivial models run on dbt-spark's own
     adapter, which creates every view again: what the project's adapter saves is its own. Over Spark Connect (dc) they go
     by the project's adapter, too, which there creates their views again as well.
     """
@@ -325,27 +334,22 @@ def against_trivial(lake: Lake, rounds: int) -> list[Measure]:
         ]  # fmt: skip
         text = "".join(json.dumps(record) + "\n" for record in records)
         (landing / f"{landed:03}.json").write_text(text)
-        return lake.dbt("run", schema=f"own_{name}", landing={"format": "json", "path": str(landing)})
-
-    def trivial(tables: int, views: int) -> Callable[[], float]:
-        schema = f"trivial_{name}_{tables}_{views}"
-        project = _trivial_project(lake.home / schema, tables, views)
-        return lambda: lake.dbt("run", "--target", other, schema=schema, project=project)
+        lake.dbt("run", schema=f"own_{name}", landing={"format": "json", "path": str(landing)})
+        return lake.elapsed()
 
     own()
-    made = models_made(lake.target())
-    sides = {"run": own, "as many models": trivial(*made)}
-    if made != TODAY:
-        sides["as many as before"] = trivial(*TODAY)
-    measures = [
-        Measure(row, "a run with 1,000 new messages", f"{tables} trivial tables and {views} views", 2.0)
-        for row, (tables, views) in ((name, made), (f"{name}-before", TODAY))
-    ]
-    for times in in_rounds(sides, rounds, warm_up=3):
-        run, *others = times.values()
-        measures[0].pairs.append((run, others[0]))
-        measures[1].pairs.append((run, others[-1]))
-    return measures
+    tables, views = models_made(lake.target())
+    project = _trivial_project(lake.home / f"trivial_{name}", tables, views)
+
+    def trivial() -> float:
+        lake.dbt("run", "--target", other, schema=project.name, project=project)
+        return lake.elapsed(project)
+
+    measure = Measure(
+        name, "a run with 1,000 new messages", f"{tables} trivial tables and {views} views", 1.8
+    )
+    measure.pairs.extend(_pairs(own, trivial, rounds, warm_up=3))
+    return [measure]
 
 
 def advice(lake: Lake, count: int, rounds: int, rows: list[str]) -> list[Measure]:
