@@ -1,7 +1,6 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Which rows each entry writes to the ledger. One read of the verdicts gives them all. -#}
-{%- set no_gap = 'cast(null as ' ~ row_type('skipped_range') ~ ')' %}
 with explained as (
 
     select * from {{ ref('int_resequencer__verdicts_explained') }}
@@ -44,40 +43,40 @@ with_kinds as (
 
 ),
 
-final as (
+exploded as (
 
-    -- One row per row of the ledger: what kind of row it is, and which of several.
+    -- One row per ledger row: first the gaps, then the stand-ins, then the rest.
+    -- A lambda here would stop Spark from compiling this step together with its neighbours.
     select
         with_kinds.*,
         written.row_kind,
-        written.back,
-        written.gap,
-        written.row_kind = 'message' as is_message,
-        written.row_kind = 'message' and with_kinds.verdict = 'pending' as is_pending,
-        written.row_kind in ('head', 'state', 'closed') as is_state,
-        written.row_kind in ('message', 'left', 'claim', 'fill') as has_arrival,
-        case when written.row_kind = 'stand_in' then {{ as_published(number_at('(position - back)')) }} end as stood_in_number
+        case when written.row_kind = 'gap' then with_kinds.gaps[written.nth] end as gap,
+        case when written.row_kind = 'stand_in' then written.nth - size(with_kinds.gaps) + 1L end as back
     from with_kinds
-        lateral view inline(
+        lateral view posexplode(
             case
-                when kind = 'message' and not writes_state and stand_ins = 0 and mark is null and seen_as is null
-                    then array(named_struct('row_kind', 'message', 'back', bigint(null), 'gap', {{ no_gap }}))
-                else filter(
-                    concat(
-                        transform(
-                            array(stays_as, mark, state_row_kind, history_row_kind, seen_as),
-                            row_kind -> named_struct('row_kind', row_kind, 'back', bigint(null), 'gap', {{ no_gap }})
-                        ),
-                        transform(
-                            case when is_released and stand_ins > 0 then sequence(1, stand_ins) else array() end,
-                            back -> named_struct('row_kind', 'stand_in', 'back', bigint(back), 'gap', {{ no_gap }})
-                        ),
-                        transform(gaps, gap -> named_struct('row_kind', 'gap', 'back', bigint(null), 'gap', gap))
-                    ),
-                    one -> one.row_kind is not null
+                when kind = 'message' and not writes_state and stand_ins = 0 and mark is null and seen_as is null then array('message')
+                else concat(
+                    array_repeat('gap', size(gaps)),
+                    array_repeat('stand_in', if(is_released and stand_ins > 0, cast(stand_ins as int), 0)),
+                    array(stays_as, mark, state_row_kind, history_row_kind, seen_as)
                 )
             end
-        ) written as row_kind, back, gap
+        ) written as nth, row_kind
+    where written.row_kind is not null
+
+),
+
+final as (
+
+    select
+        *,
+        row_kind = 'message' as is_message,
+        row_kind = 'message' and verdict = 'pending' as is_pending,
+        row_kind in ('head', 'state', 'closed') as is_state,
+        row_kind in ('message', 'left', 'claim', 'fill') as has_arrival,
+        case when row_kind = 'stand_in' then {{ as_published(number_at('(position - back)')) }} end as stood_in_number
+    from exploded
 
 )
 
