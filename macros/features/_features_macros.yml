@@ -71,3 +71,7 @@ macros:
       - name: name
         type: string
         description: The name of the model.
+
+  - name: omit_unused_columns
+    docs: {show: false}
+    description: Keeps the columns of unused features out of the ledger's new files (pre-hook).

@@ -3,8 +3,11 @@
         materialized='incremental',
         incremental_strategy='insert_overwrite',
         partition_by=['disposition', 'batch_group'],
-        pre_hook=["{{ check_overwrite_mode() }}", "{{ stamp_commit(current_batch()) }}"],
-        post_hook=["{{ stamp_commit(none) }}", "{{ compile_again() }}", "{{ carry_messages_whole(begins=false) }}", "{{ count_batch() }}", "{{ tidy_ledger(current_batch()) }}", "{{ check_undecodable() }}"],
+        pre_hook=["{{ check_overwrite_mode() }}", "{{ stamp_commit(current_batch()) }}", "{{ omit_unused_columns() }}"],
+        post_hook=[
+            "{{ stamp_commit(none) }}", "{{ compile_again() }}", "{{ carry_messages_whole(begins=false) }}",
+            "{{ count_batch() }}", "{{ tidy_ledger(current_batch()) }}", "{{ check_undecodable() }}",
+        ],
         tblproperties={
             'resequencer.format': stored_format() | string,
             'delta.dataSkippingNumIndexedCols': '0',
@@ -73,7 +76,7 @@ final as (
 )
 
 select * from final
-{% if batch.previous is not none or batch.is_rebuild -%}
+{% if is_incremental() or batch.is_rebuild -%}
 {{ unless_overtaken("select newest.batch.number from " ~ this ~ " as newest where newest.disposition = 'current'", batch.number) }}
 {%- endif %}
 {% endif %}

@@ -1,6 +1,9 @@
 """The ledger against an independent event-by-event simulator, after every run (G1, G2, G6), in every mode."""
 
+from urllib.parse import urlsplit
+
 import pytest
+from pyarrow.parquet import read_schema
 from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
 from tests.scenarios.population import MODES, disagreements, draw_sequences, moment, rulesets, run_and_compare
@@ -24,6 +27,10 @@ def test_plain_sequences_agree_with_the_oracle(project):
     population = draw_sequences("plain", 150, len(clocks), 1)
     assert not unmet_rules("plain", population, clocks)
     run_and_compare(project, population, clocks, compiles_last=True)
+    (newest,) = project.query("select max_by(_metadata.file_path, batch_group) from {s}.resequencer__ledger")
+    written = read_schema(urlsplit(newest[0]).path).names
+    assert "body" in written
+    assert "attempt" not in written, "no delivery is tracked, so the files need no such column"
     rebuild_and_compare(project, population, clocks)
 
 

@@ -30,6 +30,7 @@ from dbt.adapters.sparksession.errors import (
     overtaken,
     static_overwrite,
 )
+from dbt.adapters.sparksession.narrow_writes import OVERWRITES_PARTITIONS
 from dbt.adapters.sparksession.session import (
     cancel_statements,
     end_command,
@@ -54,8 +55,6 @@ _CATALOG_SECONDS = 5
 _FOLDER = re.compile(r"The associated location \('(.+)'\) is not empty")
 _NO_DELTA_TABLE = re.compile(r"\[DELTA_(?:MISSING_DELTA_TABLE|TABLE_NOT_FOUND)\]")
 
-# The statement by which this package's models replace the partitions of one batch.
-_OVERWRITES_PARTITIONS = re.compile(r"\s*insert overwrite table \S+\s+partition \(")
 _OVERWRITE_MODE = "spark.sql.sources.partitionOverwriteMode"
 _OUR_MODELS = "model.resequencer."
 
@@ -230,14 +229,14 @@ class SparksessionConnectionManager(SparkConnectionManager):  # type: ignore[mis
         with self.exception_handler(sql):
             if _FIRST_CREATION in sql:
                 return self._create_first(sql, auto_begin, fetch, limit)
-            if _OVERWRITES_PARTITIONS.match(sql):
-                self._check_overwrite_mode()
+            if OVERWRITES_PARTITIONS.match(sql):
+                self.check_overwrite_mode()
             if len(sql) > _DERBY_CHARACTERS and _CREATES_VIEW.search(sql, 0, _DERBY_CHARACTERS):
                 make_room_for_long_views(self.profile.credentials.server_side_parameters)
             response: Any = super().execute(sql, auto_begin, fetch, limit)
             return response  # type: ignore[no-any-return]
 
-    def _check_overwrite_mode(self) -> None:
+    def check_overwrite_mode(self) -> None:
         """Stops one of this package's models if its overwrite would replace the whole table.
 
         Raises:

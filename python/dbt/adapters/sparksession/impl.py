@@ -22,8 +22,9 @@ from dbt.adapters.sparksession import landing
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager
 from dbt.adapters.sparksession.errors import ComputationError, ConfigurationError
 from dbt.adapters.sparksession.kafka import KafkaError, Partition, has_client, list_partitions
+from dbt.adapters.sparksession.narrow_writes import OVERWRITES_PARTITIONS, overwrite_without
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
-from dbt.adapters.sparksession.session import compute_once, forget, session_settings
+from dbt.adapters.sparksession.session import compute_once, forget, session_settings, spark_session
 from dbt.adapters.sparksession.steps import PLANNED, RESOLVED, computed_once, nest_steps
 
 if TYPE_CHECKING:
@@ -62,6 +63,7 @@ class _LeftByModel(local):
         self.makings: list[Callable[[], Any]] = []
         # For records that raise: what fails meanwhile starts no search of its own.
         self.is_seeking = False
+        self.omitted_columns: Sequence[str] = ()
 
 
 class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
@@ -161,10 +163,31 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
             DbtRuntimeError: with Spark's message.
         """
         run = partial(self.connections.execute, sql, auto_begin, fetch, limit)
+        if self._model.omitted_columns and (overwrite := OVERWRITES_PARTITIONS.match(sql)):
+            run = partial(self._overwrite_narrowly, overwrite)
         answer: tuple[AdapterResponse, agate.Table] = self._past_records_that_raise(run)
         if _MAKES_MODELS_VIEW.match(sql):
             self._model.makings.append(run)
         return answer
+
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def omit_columns(self, columns: Sequence[str]) -> None:
+        """Leaves columns that are null in every row out of the files of this model's overwrite."""
+        self._model.omitted_columns = columns
+
+    @available  # type: ignore[untyped-decorator]
+    def omits_columns(self) -> bool:
+        """Whether the model at work has called omit_columns."""
+        return bool(self._model.omitted_columns)
+
+    def _overwrite_narrowly(self, statement: re.Match[str]) -> tuple[AdapterResponse, "agate.Table"]:
+        omitted = self._model.omitted_columns
+        logger.debug(f"Without the columns {', '.join(omitted)}:\n{statement[0]}")
+        self.connections.check_overwrite_mode()
+        with self._at_work(statement[0]):
+            session = spark_session(self.config.credentials.server_side_parameters)
+            overwrite_without(session, statement["table"], statement["query"], omitted)
+        return AdapterResponse(_message="OK"), empty_table()  # type: ignore[no-untyped-call]
 
     @available.parse_none  # type: ignore[untyped-decorator]
     def error_of(self, query: str) -> str | None:
@@ -306,6 +329,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         dbt-spark drops it after its last statement, so a failed merge would leave it behind.
         """
         super().post_model_hook(config, context)
+        self._model.omitted_columns = ()
         views, self._model.views, self._model.makings = self._model.views, [], []
         if views or self._model.tables:
             self._clean_up(f"views {', '.join(views)}", lambda: self._forget(views))

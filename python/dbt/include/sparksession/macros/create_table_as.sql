@@ -8,13 +8,20 @@
 {%- macro sparksession__create_table_as(temporary, relation, compiled_code, language='sql') -%}
   {%- if language != 'python' -%}
     {%- set query = adapter.prepare_steps(compiled_code, model.schema, context.get('after_step')) if has_steps(compiled_code) else compiled_code -%}
-    {%- set statement = spark__create_table_as(temporary, relation, query, language) -%}
+    {%- if temporary or config.get('materialized') != 'incremental' or load_relation(relation) is not none -%}
+      {{ return(spark__create_table_as(temporary, relation, query, language)) }}
+    {%- endif -%}
+    {#- Files that omit columns (narrow_writes.py) need a table that has them already. -#}
+    {%- set first_rows = 'select * from (' ~ query ~ '\n) limit 0' if adapter.omits_columns() else query -%}
     {#- Of two first runs at once the second would replace, unseen, what the first has decided (_create_first
         in connections.py). -#}
-    {%- if not temporary and config.get('materialized') == 'incremental' and load_relation(relation) is none -%}
-      {%- set statement = statement.replace('create or replace table', 'create table /* unless another run has */', 1) -%}
+    {%- set creation = spark__create_table_as(false, relation, first_rows, language)
+        .replace('create or replace table', 'create table /* unless another run has */', 1) -%}
+    {%- if not adapter.omits_columns() -%}
+      {{ return(creation) }}
     {%- endif -%}
-    {{ return(statement) }}
+    {%- do adapter.execute(creation) -%}
+    {{ return('insert overwrite table ' ~ relation ~ ' ' ~ partition_cols(label='partition') ~ ' ' ~ query) }}
   {%- endif -%}
 
   {#- Temporary views belong to the session, which all models share. -#}
