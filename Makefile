@@ -104,7 +104,8 @@ build: setup
 	@home=$$(mktemp -d) && trap 'rm -rf "$$home"' EXIT && echo "dbt build, on a new lake in $$home" && \
 		SPARK_SUBMIT_OPTS='"-XX:DumpLoadedClassList=$(CLASSES).txt"' RESEQUENCER_SHUFFLE_PARTITIONS=2 \
 		RESEQUENCER_JAVA_OPTIONS="$$($(BIN)/python -m tests.java)" RESEQUENCER_DRIVER_MEMORY=6g \
-		RESEQUENCER_HOME="$$home" $(BIN)/dbt build --log-level-file none --target-path target/build
+		RESEQUENCER_HOME="$$home" $(BIN)/dbt build --log-level-file none --target-path target/build \
+		--vars '{resequencer__all_features: true}'
 
 # Java passes over an archive that is not there, or is of other jars.
 classes: build

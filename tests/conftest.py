@@ -43,7 +43,7 @@ def is_integration(item) -> bool:
     fixtures = set(item.fixturenames)
     is_slow = (
         ("lake" in fixtures and "call_macro" not in fixtures)
-        or fixtures & {"spark", "new_project"}
+        or fixtures & {"spark", "new_project", "server"}
         or item.nodeid.startswith(("tests/adapter/", "tests/browser/"))
     )
     return bool(is_slow) and not item.nodeid.startswith(QUICK) and not is_in_shared_lake(item)

@@ -31,7 +31,17 @@ CONTENTS = {
     "arrivals_cursor_by", "arrivals_lookback", "forwarding", "failover", "rulesets", "ruleset_defaults",
 }  # fmt: skip
 # Fields of a ruleset that enable no feature.
-PLAIN_FIELDS = {"name", "match", "group_by", "order_group", "start", "step", "max_ahead", "format", "set_properties"}
+PLAIN_FIELDS = {
+    "name",
+    "match",
+    "group_by",
+    "order_group",
+    "start",
+    "step",
+    "max_ahead",
+    "format",
+    "set_properties",
+}
 
 
 class Edit(NamedTuple):

@@ -24,23 +24,23 @@ MUTANTS = {
         ("plain", 1),
         Edit(
             "models/ordering/int_resequencer__entries_positioned.sql",
-            "{{ position_of('mirrored') }} as position",
-            "{{ position_of('mirrored', '1') }} as position",
+            "{{ position_of('ascending_number') }} as position",
+            "{{ position_of('ascending_number', '1') }} as position",
         ),
     ),
-    "an island that is another than that below it": (
+    "a message does not wait for those below it": (
         ("plain", 1),
         Edit(
             "models/ordering/int_resequencer__entries_ready_times.sql",
-            "struct(position - (count_in_line - 1) as island, arrival_moment)",
-            "struct(position as island, arrival_moment)",
+            "max(waits_until) over below",
+            "last(waits_until) ignore nulls over below",
         ),
     ),
     "a repeat counted as first": (
         ("plain", 1),
         Edit(
             "models/ordering/int_resequencer__entries_flagged_late.sql",
-            "is_eligible and earlier_position is distinct from position as is_first_copy,",
+            "is_eligible and nearest_position is distinct from position as is_first_copy,",
             "is_eligible as is_first_copy,",
         ),
     ),
@@ -56,8 +56,8 @@ MUTANTS = {
         ("plain", 2),
         Edit(
             "models/ordering/int_resequencer__verdicts.sql",
-            "when was_skipped or was_gap_filled then 'late'",
-            "when was_gap_filled then 'late'",
+            " or was_skipped then 'late'",
+            " then 'late'",
         ),
     ),
     "a skipped range stays whole when a number of it comes": (
@@ -71,9 +71,9 @@ MUTANTS = {
     "a late number is missing all the same": (
         ("plain", 1),
         Edit(
-            "models/ordering/int_resequencer__verdicts.sql",
-            "when is_new_number and is_late and (start_position is not null or threshold is not null or previous_accepted is not null) then 1",
-            "when false then 1",
+            "models/ledger/int_resequencer__verdicts_with_gaps.sql",
+            "when is_new_number and is_late",
+            "when false",
         ),
     ),
     "numbers of earlier runs are not counted": (
@@ -111,7 +111,7 @@ MUTANTS = {
     "what a gap too large had kept bakes before that is filled": (
         ("gaps", 1),
         Edit(
-            "models/ordering/int_resequencer__entries_flagged_late.sql",
+            "models/features/shared/int_resequencer__deadlines_forced.sql",
             "case when extras.resumes_at.us = deadline_us then extras.resumes_at end",
             "case when extras.resumes_at.us < deadline_us then extras.resumes_at end",
         ),

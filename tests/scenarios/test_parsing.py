@@ -1,21 +1,21 @@
-"""Tests share what dbt has parsed (manifests.py). That hides nothing only while most settings leave the graph as it is."""
+"""Which settings change dbt's graph. Tests share a parsed project across all others (manifests.py)."""
 
+from functools import cache
 from typing import Any
 
 import pytest
 from dbt.contracts.graph.manifest import Manifest
-from tests.scenarios.manifests import OF_A_RUN
+from tests.scenarios.manifests import OF_A_RUN, load
 from tests.scenarios.project import Project
 
 COMMON: dict[str, Any] = {
     "as_of": "newest", "columns": {"body": "upper(text)"}, "landing": {"format": "csv", "path": "elsewhere"}, "compile_from": 0,
-    "forwarding": [{"name": "on", "filter": "x = 1", "set": "SET y = 1"}], "max_undecodable": 1, "max_skipped_ranges": 1,
+    "max_undecodable": 1, "max_skipped_ranges": 1,
     "retain": "1d", "tidy_every": 2, "producer": "body", "progress_after": "1s",
 }  # fmt: skip
 OF_RULESETS = COMMON | {
-    "rulesets": [{"name": "all", "restart": {"backward": 5}}], "ruleset_defaults": {"bake_time": "1s"}, "advice_slice": "1h",
+    "rulesets": [{"name": "all", "bake_time": "1s", "start": 5, "step": 5}], "advice_slice": "1h",
     "policies": [{"name": "slow", "bake_time": "1m"}], "what_if_from": "2026-01-01", "what_if_to": "2026-01-02", "sequence_class": "body",
-    "failover": ["all"],
 }  # fmt: skip
 OF_SUBSCRIPTIONS = COMMON | {
     "pipelines": [{"name": "all", "promote": ["x"]}], "publisher": {"user_name": "body"}, "max_references": 1,
@@ -38,7 +38,28 @@ def graph(manifest: Manifest) -> dict[str, Any]:
 def test_settings_of_a_run_leave_the_graph_as_it_is(
     project: Project, shape: dict[str, Any], others: dict[str, Any]
 ) -> None:
-    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() == OF_A_RUN
+    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() == OF_A_RUN | {"rulesets"}
     without, with_them = (project._dbt(None, "parse", settings) for settings in (shape, shape | others))
     assert with_them.success, with_them.exception
     assert graph(with_them.result) == graph(without.result)
+
+
+def features_in(manifest):
+    return {node.fqn[2] for node in manifest.nodes.values() if node.fqn[1] == "features"}
+
+
+def test_the_plain_path_is_short_and_has_no_feature(project):
+    manifest = load(project.saved_manifest(rulesets=[{"name": "orders", "bake_time": "60s"}]))
+
+    @cache
+    def longest_chain(model):
+        parents = [one for one in manifest.nodes[model].depends_on_nodes if one.startswith("model.")]
+        return 1 + max(map(longest_chain, parents), default=0)
+
+    assert longest_chain("model.resequencer.resequencer__ledger") <= 22
+    assert features_in(manifest) == set()
+
+
+def test_a_setting_enables_only_its_feature(project):
+    manifest = load(project.saved_manifest(ruleset_defaults={"heartbeat": "10s"}))
+    assert features_in(manifest) == {"heartbeat"}

@@ -17,14 +17,8 @@ from dbt.adapters.sparksession.session import compute_once, forget
 from dbt.adapters.sparksession.steps import computed_once
 
 RULESETS = [{"name": "all", "bake_time": "10s"}]
-# Steps that are planned for actions, each with what it then reads or works out.
-MARKS = {
-    "resent": "disposition = 'dead_letter'",
-    "epochs": "openings.newest_epoch",
-    "openings": "array('silence', 'bake'",
-    "counting_on": "taken_before",
-    "ends": "min(opened_at) over",
-}
+# Steps that are planned only for some actions.
+STEPS = ("resend_targets", "epochs_assigned", "reopens_folded", "release_positions_offset")
 # All of them at most so often over all messages, below the fence.
 LIMITS = {"Exchange": 1, "Sort": 2, "Window": 4}
 
@@ -51,7 +45,7 @@ def parts(project: Project) -> tuple[str, str]:
     """What Spark is asked in a run of some 200,000 messages: the verdicts, up to the fence, and what reads them."""
     views, rest = computed_once(compiled(project, "resequencer__ledger"))
     ((name, verdicts),) = views
-    assert name.endswith("int_resequencer__verdicts")
+    assert name.endswith("int_resequencer__verdicts_with_gaps")
     assert "/*+ repartition(1, " in verdicts
     return verdicts.replace("/*+ repartition(1, ", "/*+ repartition(4, "), rest.replace(name, "verdicts")
 
@@ -136,15 +130,12 @@ def test_only_what_is_asked_for_is_planned(project: Project, tmp_path: Path) -> 
         text = json.dumps(asked | {"at": "2026-03-01T10:30:00Z"})
         (tmp_path / "actions" / f"{action}.json").write_text(text)
         project.run("--select", "resequencer__arrivals", "resequencer__inputs", as_of=CLOCK)
-        steps = [f"int_resequencer__{step}" for step in MARKS]
-        assert project.invoke("compile", "--select", *steps, as_of=CLOCK).success
-        (folder,) = (project.landing.parent / "target" / "compiled").iterdir()
-        code = {path.stem: path.read_text() for path in folder.rglob("int_resequencer__*.sql")}
-        return tuple(mark in code[step] for step, mark in zip(steps, MARKS.values(), strict=True))
+        ledger = compiled(project, "resequencer__ledger")
+        return tuple(f"__dbt__cte__int_resequencer__{step} as" in ledger for step in STEPS)
 
-    assert found("close") == (False, False, False, False, False)
-    assert found("resend") == (True, False, False, False, False)
-    assert found("reset") == (True, True, True, True, True)
+    assert found("close") == (False, False, False, False)
+    assert found("resend") == (True, False, False, False)
+    assert found("reset") == (True, True, True, True)
 
 
 def test_patterns_are_not_written_out_with_what_is_asked_of_a_ruleset(project: Project) -> None:

@@ -73,7 +73,9 @@ def test_a_late_message_is_followed_through_the_steps(
         (1, "released", None, 0), (2, "bypass", "late", 100), (3, "released", None, 1), (4, "released", None, 700),
     ]  # fmt: skip
     assert step(project, capsys, "admitted", "position, threshold, rejected_as", 4) == [(6, 4, None)]
-    replaced = project.invoke("compile", "--select", "int_resequencer__entries_positioned", rulesets=RULESETS, batch=2)
+    replaced = project.invoke(
+        "compile", "--select", "int_resequencer__entries_positioned", rulesets=RULESETS, batch=2
+    )
     assert not replaced.success
     told = failure_text(replaced)
     assert "resequencer__batch is 2, and batch 3 has decided everything again since (--full-refresh)" in told

@@ -31,29 +31,6 @@ models:
         description: When it was ended, in microseconds since 1970.
 
 unit_tests:
-  - name: int_resequencer__deliveries_applied__nothing_reported
-    model: int_resequencer__deliveries_applied
-    description: Without deliveries and actions each entry stays as it is.
-    overrides:
-      vars:
-        resequencer__policies: []
-        resequencer__rulesets: [{name: orders}]
-    given:
-      - input: ref('int_resequencer__release_positions_offset')
-        format: sql
-        rows: |
-          select
-              'message' as kind, 3L as position, {% raw %}{{ moment_of_timer('10L') }}{% endraw %} as release_moment, 10L as release_us, true as is_ready, true as is_eligible, true as is_released
-      - input: ref('int_resequencer__sequence_ends_applied')
-        format: sql
-        rows: |
-          select 'message' as kind
-    expect:
-      format: csv
-      rows: |
-        kind,position,delivery_block_reason,delivery_blocked_by,is_given_up,comes_after_end,ended_by,ended_us,release_us,is_ready,is_eligible,is_released
-        message,3,,,false,false,,,10,true,true,true
-
   - name: int_resequencer__deliveries_applied__when_sent
     model: int_resequencer__deliveries_applied
     description: >

@@ -133,7 +133,7 @@ class Arrivals:
 
 
 class _Line:
-    """Which messages take part in the ordering, and why others do not (int_resequencer__entries_bounds_checked)."""
+    """Which messages are rejected, and why (int_resequencer__entries_bounds_checked)."""
 
     def __init__(self, arrivals: Arrivals, policy: Policy) -> None:
         number, rank, line = arrivals.number, arrivals.rank, arrivals.line
