@@ -188,3 +188,12 @@ def test_two_separators_that_fit_a_file_without_a_header():
 )
 def test_files_that_were_joined(format, content):
     assert [fields["body"] for fields in fields_of(read(content, format))] == ["a", "b"]
+
+
+@pytest.mark.parametrize(
+    ("header", "words"),
+    [("body,Body", "body may be body1 or Body2"), ("Is Last,isLast", "resequencer__columns.is_last")],
+)
+def test_two_columns_for_one_field(header, words):
+    (failure,) = read(f"sequence_id,{header}\na,1,0\n", "csv")
+    assert words in failure.fault

@@ -140,7 +140,19 @@ def _below(header: Row, dialect: Dialect, settings: Settings) -> Layout:
     if has_blanks and "ignoreleadingwhitespace" not in settings.options:
         dialect = replace(dialect, skips_blanks=True)
         header = next(rows_of(iter([(header.line, header.text, "\n")]), dialect, len(header.text)))
-    return Layout(dialect, column_names(header.cells), header.line + 1 + header.text.count("\n"), header)
+    names, first_line = column_names(header.cells), header.line + 1 + header.text.count("\n")
+    return Layout(dialect, names, first_line, header, _ambiguity(header.cells, names, settings))
+
+
+def _ambiguity(cells: Sequence[str], names: Sequence[str], settings: Settings) -> str | None:
+    """The fault if several columns could be one canonical column. Messages would silently lack it."""
+    for column in settings.unmapped:
+        alike = [
+            name for cell, name in zip(cells, names, strict=True) if plain_name(cell) == plain_name(column)
+        ]
+        if len(alike) > 1 and column not in map(str.lower, alike):
+            return f"{column} may be {' or '.join(alike)}. Fix: name one of them in resequencer__columns.{column}"
+    return None
 
 
 def column_names(cells: Sequence[str]) -> list[str]:
