@@ -38,7 +38,8 @@ described as (
         row_kind = 'stand_in' as is_stand_in,
         -- When it arrived.
         case when has_arrival then timestamp_micros({{ original_arrival() }}.arrived_us) end as arrived_at,
-        timestamp_micros(case when row_kind = 'seen' then {{ original_arrival() }}.us when has_arrival then arrival_moment.us end) as effective_arrived_at,
+        timestamp_micros(case when row_kind = 'seen' then {{ original_arrival() }}.us when has_arrival then arrival_moment.us end)
+            as effective_arrived_at,
         case when has_arrival then {{ original_arrival() }}.ingest end as ingest,
         case when has_arrival then {{ original_arrival() }}.intake end as intake,
         case when has_arrival then {{ original_arrival() }}.place end as place,
@@ -96,7 +97,8 @@ described as (
             when (is_pending and is_orderable) or row_kind = 'fill' then ready_moment.us
             when row_kind = 'left' then session_end_us
         end) as waits_until,
-        case when is_pending and not is_ready and baking_since_us < arrival_moment.us then timestamp_micros(baking_since_us) end as baking_since,
+        case when is_pending and not is_ready and baking_since_us < arrival_moment.us then timestamp_micros(baking_since_us) end
+            as baking_since,
         case when is_pending or row_kind = 'fill' then is_ready end as is_ready,
         case when (is_pending or row_kind = 'fill') and is_ready then ready_moment end as ready_at,
         case when row_kind = 'claim' or (is_pending and not is_orderable) then extras.claim end as claim,

@@ -26,7 +26,7 @@ with_kinds as (
             when session_end_us > (select batch.clock_us from batch) and (kind = 'left' or overflow = 'release') then 'left'
         end as mark,
         case when extras.is_first_of_id then 'seen' end as seen_as,
-        case when writes_state and state is not null then case when state.closed_us is null then 'head' else 'closed' end end as state_row_kind,
+        case when writes_state and state is not null then if(state.closed_us is null, 'head', 'closed') end as state_row_kind,
         case
             when
                 writes_state and state.closed_us is null and (

@@ -48,7 +48,8 @@ waiting as (
         case
             when verdict <> 'pending' or reason <> 'baking' or delivery_block_reason is not null or awaits_tick then reason
             when state.suspends_us <= (select batch.clock_us from batch) then 'suspended'
-            when algorithm in ('contiguous', 'linked') and coalesce(state.left_threshold, begins_at) is not null then 'waiting_for_predecessor'
+            when algorithm in ('contiguous', 'linked') and coalesce(state.left_threshold, begins_at) is not null
+                then 'waiting_for_predecessor'
             else reason
         end as reason
     from measured

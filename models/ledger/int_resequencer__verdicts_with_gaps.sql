@@ -15,11 +15,14 @@ with verdicts as (
 final as (
 
     select /*+ repartition({{ partitions_of_batch() }}, sequence_hash) */
-        kind, algorithm, sequence_hash, order_group, sequence_id, epoch, is_orderable, writes_state, is_new, position, sequence_number, key_value,
-        start_position, arrival_moment, rejection_outlet, message, extras, skipped, threshold, last, is_eligible, is_accepted, gap_seen_us, ready_moment,
-        release_moment, release_us, holds_whole, delivery_blocked_by, delivery_block_reason, release_position, stand_ins, suspension, session_end_us, is_ready,
-        is_given_up, given_up_before, unused_places,
-        replaced_at, baking_since_us, left_up_to, ended_by, ended_us, was_gap_filled, overflow, verdict, reason,
+        kind, sequence_hash, order_group, sequence_id, epoch, is_orderable, writes_state, is_new, position, sequence_number, key_value,
+        start_position, arrival_moment, rejection_outlet, message, extras, skipped, threshold, last, is_eligible, is_accepted,
+        gap_seen_us, ready_moment, release_moment, release_us, release_position, is_ready, verdict, reason,
+
+        -- The columns of features. macros/features/chain.sql has their defaults.
+        algorithm, holds_whole, delivery_blocked_by, delivery_block_reason, stand_ins, suspension, session_end_us, is_given_up,
+        given_up_before, unused_places, replaced_at, baking_since_us, left_up_to, ended_by, ended_us, was_gap_filled, overflow,
+
         is_released and (kind = 'fill' or verdict = 'released') as is_released,
         kind = 'fill' and is_queued and not is_released as is_unpassed_fill,
         case
@@ -35,7 +38,8 @@ final as (
             when tail is not null then tail
             when kind = 'fill' and is_accepted and is_eligible and not extras.was_met then named_struct(
                 'range_start', position, 'range_end', position, 'state', case extras.filled_by when 'skip' then 'skipped' else 'filled' end,
-                'detected_us', arrival_moment.us, 'blocking_us', greatest(arrival_moment.us, case when not holds_whole then previous_ready_moment.us end)
+                'detected_us', arrival_moment.us,
+                'blocking_us', greatest(arrival_moment.us, case when not holds_whole then previous_ready_moment.us end)
             )
         end as filled_range,
         case
