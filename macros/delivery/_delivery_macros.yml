@@ -3,7 +3,9 @@ version: 2
 macros:
   - name: after_reports
     docs: {show: false}
-    description: "The moment at which what waits for another moment is sent, as SQL: behind all that is reported of the same time, before what arrives then."
+    description: >-
+      The moment at which what waits for another moment is sent, as SQL: behind all that is reported of the same time, before what
+      arrives then.
     arguments:
       - name: moment
         type: string
@@ -56,33 +58,40 @@ macros:
         description: "Name of the delivery (row input)."
   - name: first_end
     docs: {show: false}
-    description: "The first of what ends an epoch before its last number is settled, as SQL: struct(moment, release_position, ended_by), or null. Expects the columns of int_resequencer__sequence_ends."
+    description: >-
+      The first of what ends an epoch before its last number is settled, as SQL: struct(moment, release_position, ended_by), or null.
+      Expects the columns of int_resequencer__sequence_ends.
     arguments:
       - name: epoch
         type: string
         description: "SQL of the epoch."
   - name: heard_by_the_clock
     docs: {show: false}
-    description: "What has been said of a message, whether it has been sent or not, by which a silence is judged, as SQL. Null where no sequence expires."
+    description: >-
+      What has been said of a message, whether it has been sent or not, by which a silence is judged, as SQL. Null where no sequence
+      expires.
   - name: heard_next
     docs: {show: false}
-    description: "In a fold over what is reported of one message: what has been heard of it after the next report, as SQL over state and report."
+    description: >-
+      In a fold over what is reported of one message: what has been heard of it after the next report, as SQL over state and report.
     arguments:
       - name: fields
         type: list[string]
         description: "All fields of the state: those of row heard, and the caller's own."
       - name: skipped
-        type: dict[string, string]
-        description: "The caller's fields that change where a skip settles a failure, with SQL."
+        type: string
+        description: "The caller's fields that change where a skip settles a failure, as a select list."
       - name: settled
-        type: dict[string, string]
+        type: string
         description: "Those that change where an outcome settles the message."
       - name: failed
-        type: dict[string, string]
+        type: string
         description: "Those that change where a failure leaves it unsettled."
   - name: sent_between
     docs: {show: false}
-    description: "When a message is sent, as SQL, given what holds up its sequence: once all before it are settled, or when it is ready, or at the end of the stop that falls into."
+    description: >-
+      When a message is sent, as SQL, given what holds up its sequence: once all before it are settled, or when it is ready, or at the
+      end of the stop that falls into.
     arguments:
       - name: holds
         type: string
@@ -98,7 +107,9 @@ macros:
         description: "SQL of how many actions that end a sequence it arrived after."
   - name: late_ingests
     docs: {show: false}
-    description: "A query with one row per clock of an earlier run (clock_us), and the first ingest of messages after that run (from_ingest). For a rebuild."
+    description: >-
+      A query with one row per clock of an earlier run (clock_us), and the first ingest of messages after that run (from_ingest). For
+      a rebuild.
     arguments:
       - name: batch
         type: dict[string, any]

@@ -1,7 +1,7 @@
 {% macro late_ingests(batch) -%}
     {#-
-        A query with one row per clock of an earlier run (clock_us). Messages whose `arrival_moment.ingest` is at least from_ingest were taken
-        in after that run. A rebuild needs this to know which of the messages at that time the run could not see.
+        A query with one row per clock of an earlier run (clock_us). Messages whose `arrival_moment.ingest` is at least from_ingest were
+        loaded after that run. A rebuild needs this to know which messages the run could not see.
     -#}
     select
         clock_us,
@@ -18,7 +18,10 @@
         from {{ ledger_relation(for_rebuild=true) }}
         where disposition = 'batch' and batch.number < {{ batch.number }}
         union all
-        select cast({{ batch.previous_clock_us | tojson }} as bigint), cast({{ batch.arrivals_from | tojson }} as bigint), {{ batch.number }}
+        select
+            cast({{ batch.previous_clock_us | tojson }} as bigint),
+            cast({{ batch.arrivals_from | tojson }} as bigint),
+            {{ batch.number }}
     ) as batches
     group by clock_us
 {%- endmacro %}

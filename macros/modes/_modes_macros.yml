@@ -3,7 +3,9 @@ version: 2
 macros:
   - name: algorithms
     docs: {show: false}
-    description: "The algorithms that the rulesets need, of contiguous, linked, sorted and sessions. Entries that are not ordered go through the first."
+    description: >-
+      The algorithms that the rulesets need, of contiguous, linked, sorted and sessions. Entries that are not ordered go through the
+      first.
   - name: less_the_covered
     docs: {show: false}
     description: "Skipped ranges less some numbers, as SQL."
@@ -52,13 +54,6 @@ macros:
       - name: was_held
         type: string
         description: "SQL condition: it was held before it was bypassed."
-  - name: accepted
-    docs: {show: false}
-    description: "In the fold of int_resequencer__restarts_folded, the state once the subject has come in its epoch, as SQL."
-    arguments:
-      - name: fields
-        type: any
-        description: "The fields of the row comparison, in order."
   - name: as_held
     docs: {show: false}
     description: "For the fold of int_resequencer__restarts_folded, a message or a filled number as it waits (row held), as SQL."
@@ -74,45 +69,21 @@ macros:
         description: "SQL of when it counts as having come, in microseconds since 1970."
   - name: expires_us
     docs: {show: false}
-    description: "In the folds that find epochs, when a silence ends the epoch, in microseconds since 1970, as SQL. Null: the sequence is suspended, or never expires."
+    description: >-
+      In the folds that find epochs, when a silence ends the epoch, in microseconds since 1970, as SQL. Null: the sequence is
+      suspended, or never expires.
     arguments:
       - name: since_us
         type: string
         description: "SQL of when the silence began."
-  - name: without_the_dropped
-    docs: {show: false}
-    description: "In the fold of int_resequencer__restarts_folded, the state once a drop has taken what waits, as SQL."
-    arguments:
-      - name: fields
-        type: any
-        description: "The fields of the row comparison, in order."
-  - name: begun_epoch
-    docs: {show: false}
-    description: "In the fold of int_resequencer__restarts_folded, the state as the subject opens an epoch, as SQL."
-    arguments:
-      - name: fields
-        type: any
-        description: "The fields of the row comparison, in order."
-      - name: event_fields
-        type: any
-        description: "The fields of the row event, in order."
   - name: original_arrival
     docs: {show: false}
-    description: "The moment at which an entry arrived, as SQL: its identity from run to run, where it may count as having come later (restart)."
+    description: >-
+      The moment at which an entry arrived, as SQL: its identity from run to run, where it may count as having come later (restart).
     arguments:
       - name: of
         type: string
         description: "The relation it is taken of, with its point; none: of the only one."
-  - name: candidate_as_subject
-    docs: {show: false}
-    description: "In the fold of int_resequencer__restarts_folded, the candidate as it waits no longer (row event), as SQL."
-    arguments:
-      - name: event_fields
-        type: any
-        description: "The fields of the row event, in order."
-  - name: completes_us
-    docs: {show: false}
-    description: "In the fold of int_resequencer__restarts_folded, when the last number of the epoch will be ready by bake times alone, in microseconds since 1970, as SQL."
   - name: extended_number
     docs: {show: false}
     description: "Where a counter that wraps has got to, counted round from another position, as SQL."
@@ -136,16 +107,6 @@ macros:
       - name: distance
         type: string
         description: "SQL of the distance in numbers. Null: it is not."
-  - name: opened_by
-    docs: {show: false}
-    description: "In the fold of int_resequencer__restarts_folded, what the subject opens an epoch by: reset, restart, behind, reopen, candidate, or null, as SQL."
-  - name: waiting_with
-    docs: {show: false}
-    description: "What waits after an event, as SQL within the fold of int_resequencer__drops_folded (an array of the row waiting): in the order of its numbers, up to the last one."
-    arguments:
-      - name: last_known
-        type: string
-        description: "SQL of the last position, as the fold knows it after the event."
   - name: has_action
     docs: {show: false}
     description: "Whether operators may ask for an action in this batch."
@@ -153,3 +114,36 @@ macros:
       - name: action
         type: string
         description: "resend, drop, or reset, which also counts if a batch before had it."
+  - name: updated
+    docs: {show: false}
+    description: "A copy of a struct with some fields changed, as SQL. A call block lists them: `expression as field, ...`."
+    arguments:
+      - name: of
+        type: string
+        description: "SQL of the struct."
+      - name: fields
+        type: any
+        description: "The names of all fields of the struct, in order."
+      - name: changes
+        type: optional[string]
+        description: "The select list, if there is no call block."
+  - name: updated_extras
+    docs: {show: false}
+    description: "The column extras with the changes that a call block lists, as SQL."
+  - name: new_row
+    docs: {show: false}
+    description: "A new struct with the fields that a call block lists, as SQL. The other fields are null."
+    arguments:
+      - name: row
+        type: string
+        description: "The name of its type in row_fields."
+  - name: fields_of_select
+    docs: {show: false}
+    description: "Splits a select list into a mapping from field to SQL. An unknown, repeated or missing name is an error."
+    arguments:
+      - name: select_list
+        type: string
+        description: "SQL of the form `expression as field, ...`."
+      - name: fields
+        type: any
+        description: "The names of all fields of the struct, in order."

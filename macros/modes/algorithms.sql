@@ -1,5 +1,7 @@
 {% macro algorithms() -%}
-    {#- The algorithms that this project's rulesets need, of contiguous, linked, sorted and sessions. Rows that are not ordered go through the first. -#}
+    {#-
+        The algorithms that the rulesets need: contiguous, linked, sorted or sessions. Rows that are not ordered go through the first.
+    -#}
     {%- set used = [] -%}
     {%- for group in order_groups().values() -%}{%- do used.append(algorithm_of(group)) -%}{%- endfor -%}
     {%- do return(used | unique | sort) -%}

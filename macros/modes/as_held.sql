@@ -1,7 +1,9 @@
 {% macro as_held(of, number, came_us) -%}
     {#- For the fold of int_resequencer__restarts_folded, a message or a filled number as it waits (row held). -#}
     struct(
-        {{ number }} + {{ of }}width as position, {{ number }} as first, if(rules.linked_by = 'previous', {{ of }}previous + 1, {{ number }}) as follows_from,
-        {{ of }}deadline_us as deadline_us, {{ of }}body_hash as body_hash, case when {{ of }}body_hash is not null then {{ came_us }} end as came_us
+        {{ number }} + {{ of }}width as position, {{ number }} as first,
+        if(rules.linked_by = 'previous', {{ of }}previous + 1, {{ number }}) as follows_from,
+        {{ of }}deadline_us as deadline_us, {{ of }}body_hash as body_hash,
+        case when {{ of }}body_hash is not null then {{ came_us }} end as came_us
     )
 {%- endmacro %}

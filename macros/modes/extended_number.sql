@@ -1,18 +1,20 @@
 {% macro extended_number(counter, reference) -%}
     {#-
-        Where a counter that wraps has got to, counted round from `reference`: up to `backward` behind it or `forward` ahead of it; what is
-        neither lies where it is nearer. Where nothing is compared, by less than half the range either way; half of it is behind (RFC 1982).
+        Unwraps a counter, relative to `reference`: up to `backward` behind it, up to `forward` ahead of it, or else on the nearer side.
+        Without these limits the nearer side wins, and exactly half the range counts as behind (RFC 1982).
     -#}
+    {%- set size %}(rules.wrap_at - rules.wrap_to){% endset -%}
+    {%- set ahead %}pmod({{ counter }} - {{ reference }}, {{ size }}){% endset -%}
     case
         when rules.wrap_at is null or {{ reference }} is null then {{ counter }}
         when rules.backward is null
-            then {{ reference }} + pmod({{ counter }} - {{ reference }} + (rules.wrap_at - rules.wrap_to) div 2, (rules.wrap_at - rules.wrap_to)) - (rules.wrap_at - rules.wrap_to) div 2
-        when (rules.wrap_at - rules.wrap_to) - pmod({{ counter }} - {{ reference }}, (rules.wrap_at - rules.wrap_to)) <= rules.backward
-            then {{ reference }} + pmod({{ counter }} - {{ reference }}, (rules.wrap_at - rules.wrap_to)) - (rules.wrap_at - rules.wrap_to)
+            then {{ reference }} + pmod({{ counter }} - {{ reference }} + {{ size }} div 2, {{ size }}) - {{ size }} div 2
+        when {{ size }} - {{ ahead }} <= rules.backward
+            then {{ reference }} + {{ ahead }} - {{ size }}
         when
-            pmod({{ counter }} - {{ reference }}, (rules.wrap_at - rules.wrap_to)) <= rules.forward
-            or 2 * pmod({{ counter }} - {{ reference }}, (rules.wrap_at - rules.wrap_to)) < (rules.wrap_at - rules.wrap_to)
-            then {{ reference }} + pmod({{ counter }} - {{ reference }}, (rules.wrap_at - rules.wrap_to))
-        else {{ reference }} + pmod({{ counter }} - {{ reference }}, (rules.wrap_at - rules.wrap_to)) - (rules.wrap_at - rules.wrap_to)
+            {{ ahead }} <= rules.forward
+            or 2 * {{ ahead }} < {{ size }}
+            then {{ reference }} + {{ ahead }}
+        else {{ reference }} + {{ ahead }} - {{ size }}
     end
 {%- endmacro %}

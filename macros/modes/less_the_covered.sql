@@ -6,8 +6,8 @@
         when one.state = 'forgotten' or one.range_end < {{ first }} or one.range_start > {{ last }} then array(one)
         else filter(
             array(
-                {{ row_with('one', row_fields().skipped_range, range_end='try_subtract(' ~ first ~ ', 1)') }},
-                {{ row_with('one', row_fields().skipped_range, range_start='try_add(' ~ last ~ ', 1)') }}
+                {% call updated('one', row_fields().skipped_range) %} try_subtract({{ first }}, 1) as range_end {% endcall %},
+                {% call updated('one', row_fields().skipped_range) %} try_add({{ last }}, 1) as range_start {% endcall %}
             ),
             piece -> piece.range_start <= piece.range_end
         )

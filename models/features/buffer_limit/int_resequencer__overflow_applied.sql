@@ -46,7 +46,10 @@ counted as (
         count(case when is_held then 1 end) over up_to_here as held_so_far,
         count(case when is_held and is_new then 1 end) over newest_first as newer_held,
         -- What leaves together: of numbers without gaps an island, of other keys equal ones.
-        case algorithm when 'contiguous' then position - (count(case when is_accepted then 1 end) over up_to_here - 1) when 'sorted' then position end as together
+        case algorithm
+            when 'contiguous' then position - (count(case when is_accepted then 1 end) over up_to_here - 1)
+            when 'sorted' then position
+        end as together
     from held
     window
         whole_sequence as (partition by sequence_hash, sequence_id, epoch),
@@ -54,7 +57,9 @@ counted as (
             partition by sequence_hash, sequence_id, epoch order by session_end_us, position, arrival_moment
             rows between unbounded preceding and current row
         ),
-        newest_first as (partition by sequence_hash, sequence_id, epoch order by arrival_moment desc rows between unbounded preceding and 1 preceding)
+        newest_first as (
+            partition by sequence_hash, sequence_id, epoch order by arrival_moment desc rows between unbounded preceding and 1 preceding
+        )
 
 ),
 
@@ -93,13 +98,17 @@ final as (
         case
             when not overflows then null
             when on_overflow = 'fail' then raise_error(concat(
-                'resequencer__rulesets ', message.ruleset, '.session_size is ', session_size, ', but of the group "', sequence_id, '" ', session_size + overflowing,
+                'resequencer__rulesets ', message.ruleset, '.session_size is ', session_size,
+                ', but of the group "', sequence_id, '" ', session_size + overflowing,
                 ' messages would be held. The run stops because on_overflow is fail. ',
                 'Set a larger session_size, or on_overflow: release or bypass.'
             ))
             else on_overflow
         end as overflow,
-        case when overflows and on_overflow = 'release' then {{ moment_after('(select batch.clock_us from batch)') }} else ready_moment end as ready_moment,
+        case
+            when overflows and on_overflow = 'release' then {{ moment_after('(select batch.clock_us from batch)') }}
+            else ready_moment
+        end as ready_moment,
         case
             when overflows and on_overflow = 'release' then {{ moment_after('(select batch.clock_us from batch)') }} else release_moment
         end as release_moment,
@@ -108,7 +117,10 @@ final as (
             else release_us
         end as release_us,
         is_ready or (overflows and on_overflow = 'release') as is_ready,
-        is_released or (overflows and on_overflow = 'release' and coalesce(pmod(-(select batch.clock_us from batch), heartbeat_us), 0) = 0) as is_released,
+        is_released
+        or (
+            overflows and on_overflow = 'release' and coalesce(pmod(-(select batch.clock_us from batch), heartbeat_us), 0) = 0
+        ) as is_released,
         is_queued and not (overflows and on_overflow = 'bypass') as is_queued
     from overflowing
 

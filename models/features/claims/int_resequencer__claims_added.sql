@@ -22,7 +22,8 @@ final as (
     lateral view explode(
         case
             when
-                entries.kind = 'message' and entries.extras.claim.is_claim and entries.arrival_moment.us <= (select batch.clock_us from batch)
+                entries.kind = 'message' and entries.extras.claim.is_claim
+                and entries.arrival_moment.us <= (select batch.clock_us from batch)
                 and (entries.rejection_outlet = 'nohit' or entries.message.rejection_reason = 'missing_key')
                 then array('message', 'claim')
             else array(entries.kind)

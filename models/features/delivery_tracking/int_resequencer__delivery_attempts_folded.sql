@@ -10,8 +10,8 @@ with ends as (
 
 started as (
 
-    -- One row per row of int_resequencer__entries_with_outcomes. start: the course of its message so far, or a new one; null: it is not sent.
-    -- asked: the actions on its sequence, but of resumes only those that are about it.
+    -- One row per row of int_resequencer__entries_with_outcomes. start: the delivery state of the message so far, or a new one; null if
+    -- it is not sent. asked: the actions on its sequence, without the resumes of other messages.
     select
         *,
         case
@@ -58,8 +58,8 @@ finished as (
 
 judged as (
 
-    -- is_followed: the next run is to know how it stands. unmatched_outcomes: reports that nothing is left for; a repeat of one that waits is none.
-    -- on_failure: fail stops the run here.
+    -- is_followed: the next run needs the state of the message. unmatched_outcomes: outcomes with no open attempt, except duplicates of a
+    -- waiting outcome. on_failure: fail stops the run here.
     select
         *,
         coalesce(case

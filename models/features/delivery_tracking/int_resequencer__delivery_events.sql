@@ -91,10 +91,17 @@ final as (
                 ) as {{ row_type('report') }})
             end,
             case
-                when is_aside then {{ row_of('attempt', **{
-                    'fact': "case when is_later then 'input' else 'rejected' end", 'reason': 'case when is_later then kind else reason end', 'at_us': 'at_us',
-                    'detail': 'detail', 'message_id': 'record.message_id', 'ruleset': 'ruleset', 'input': 'record', 'input_intake': 'intake', 'input_place': 'place',
-                }) }}
+                when is_aside then {% call new_row('attempt') %}
+                    case when is_later then 'input' else 'rejected' end as fact,
+                    case when is_later then kind else reason end as reason,
+                    at_us as at_us,
+                    detail as detail,
+                    record.message_id as message_id,
+                    ruleset as ruleset,
+                    record as input,
+                    intake as input_intake,
+                    place as input_place
+                {% endcall %}
             end,
             case when is_aside then raw_record end
         ) as {{ row_type('followed') }}) as followed

@@ -1,23 +1,34 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
-{#- What the ledger keeps of deliveries and actions (row attempt). One row is one thing that happened, or that stands till the next run. -#}
-{%- set of_message = {
-    'number': 'number', 'intake': 'intake', 'place': 'place', 'message_id': 'coalesce(entry.message.message_id, followed.message_id)',
-    'ruleset': 'coalesce(entry.message.ruleset, followed.ruleset)', 'epoch': 'epoch',
-} %}
-{#- How a message stands as the run ends (row course). -#}
-{% set course_to_carry -%}
+{#- The ledger's facts about deliveries and actions (row attempt). A row is an event, or state that the next run needs. -#}
+{%- set of_message %}
+    number as number,
+    intake as intake,
+    place as place,
+    coalesce(entry.message.message_id, followed.message_id) as message_id,
+    coalesce(entry.message.ruleset, followed.ruleset) as ruleset,
+    epoch as epoch
+{% endset %}
+{#- The delivery state of a message at the end of the run (row course). -#}
+{%- set course_to_carry %}
     named_struct(
-            'release_position', release_position, 'attempt', coalesce(course.attempt, 0), 'sent', course.sent, 'is_open', coalesce(course.is_open, false),
-            'is_settled', coalesce(course.is_settled, false), 'settled_at', course.settled_at, 'is_failed', coalesce(course.is_failed, false),
-            'failed_at', course.failed_at, 'is_dead', coalesce(course.is_dead, false), 'due', course.due, 'final_at', course.final_at, 'ended', ended_at,
-            'waiting', case when start is null then reports when is_finished then slice(reports, 1, 0) else course.waiting end,
-            'counted', coalesce(course.counted, array()),
-            'heard', case when said.attempts is not null then struct(said.attempts, said.is_failing, said.is_over, said.is_again) end
-        )
-{%- endset %}
-{#- Where operators do not end or begin sequences (int_resequencer__close_and_reset_actions), by order group. -#}
-{%- set unturned = turned_away() %}
+        'release_position', release_position,
+        'attempt', coalesce(course.attempt, 0),
+        'sent', course.sent,
+        'is_open', coalesce(course.is_open, false),
+        'is_settled', coalesce(course.is_settled, false),
+        'settled_at', course.settled_at,
+        'is_failed', coalesce(course.is_failed, false),
+        'failed_at', course.failed_at,
+        'is_dead', coalesce(course.is_dead, false),
+        'due', course.due,
+        'final_at', course.final_at,
+        'ended', ended_at,
+        'waiting', case when start is null then reports when is_finished then slice(reports, 1, 0) else course.waiting end,
+        'counted', coalesce(course.counted, array()),
+        'heard', case when said.attempts is not null then struct(said.attempts, said.is_failing, said.is_over, said.is_again) end
+    )
+{% endset %}
 
 with courses as (
 
@@ -28,6 +39,8 @@ with courses as (
 of_messages as (
 
     -- One row per fact about a message: its attempts, whether it became a dead letter, how it stands, and what is reported in vain.
+    -- sqlfluff misjudges the indentation around call blocks.
+    -- noqa: disable=LT02
     select
         sequence_hash,
         order_group,
@@ -36,26 +49,49 @@ of_messages as (
         facts.delivery_fact
     from courses
         lateral view explode(concat(
-            transform(coalesce(course.ended_attempts, array()), one -> {{ row_of('attempt', **dict(of_message,
-                fact="'attempt'", attempt='one.attempt', sent_us='one.sent.us', outcome='one.outcome', at_us='one.at.us', detail='one.report.input.detail',
-                input='one.report.input', input_intake='one.report.intake', input_place='one.report.place'
-            )) }}),
+            transform(coalesce(course.ended_attempts, array()), one -> {% call new_row('attempt') %}
+                {{ of_message }},
+                'attempt' as fact,
+                one.attempt as attempt,
+                one.sent.us as sent_us,
+                one.outcome as outcome,
+                one.at.us as at_us,
+                one.report.input.detail as detail,
+                one.report.input as input,
+                one.report.intake as input_intake,
+                one.report.place as input_place
+            {% endcall %}),
             array_compact(array(
-                case when course.dead is not null then {{ row_of('attempt', **dict(of_message,
-                    fact="'dead_letter'", attempt='course.dead.attempt', sent_us='course.dead.sent.us', outcome="'failed'", at_us='course.dead.at.us',
-                    detail='course.dead.report.input.detail', input='course.dead.report.input',
-                    input_intake='course.dead.report.intake', input_place='course.dead.report.place'
-                )) }} end,
-                case when is_followed then {{ row_of('attempt', **dict(of_message,
-                    fact="case when course.is_open then 'flight' else 'course' end", attempt='course.attempt', sent_us='course.sent.us',
-                    course=course_to_carry
-                )) }} end,
+                case when course.dead is not null then {% call new_row('attempt') %}
+                    {{ of_message }},
+                    'dead_letter' as fact,
+                    course.dead.attempt as attempt,
+                    course.dead.sent.us as sent_us,
+                    'failed' as outcome,
+                    course.dead.at.us as at_us,
+                    course.dead.report.input.detail as detail,
+                    course.dead.report.input as input,
+                    course.dead.report.intake as input_intake,
+                    course.dead.report.place as input_place
+                {% endcall %} end,
+                case when is_followed then {% call new_row('attempt') %}
+                    {{ of_message }},
+                    case when course.is_open then 'flight' else 'course' end as fact,
+                    course.attempt as attempt,
+                    course.sent.us as sent_us,
+                    {{ course_to_carry }} as course
+                {% endcall %} end,
                 followed.aside
             )),
-            transform(unmatched_outcomes, report -> {{ row_of('attempt', **{
-                'fact': "'rejected'", 'reason': "'no_attempt'", 'at_us': 'report.at_us', 'detail': "concat('nothing sent of ', report.input.message_id, ' waits for an outcome')",
-                'input': 'report.input', 'input_intake': 'report.intake', 'input_place': 'report.place',
-            }) }})
+            transform(unmatched_outcomes, report -> {% call new_row('attempt') %}
+                'rejected' as fact,
+                'no_attempt' as reason,
+                report.at_us as at_us,
+                concat('nothing sent of ', report.input.message_id, ' waits for an outcome') as detail,
+                report.input as input,
+                report.intake as input_intake,
+                report.place as input_place
+            {% endcall %})
         )) facts as delivery_fact
 
 ),
@@ -81,7 +117,10 @@ asked as (
                 end
             ),
             collect_set(
-                case when kind = 'fill' and entry.is_accepted and coalesce(entry.arrival_moment < ended.moment, true) then entry.arrival_moment end
+                case
+                    when kind = 'fill' and entry.is_accepted and coalesce(entry.arrival_moment < ended.moment, true)
+                        then entry.arrival_moment
+                end
             )
         ) as effects
     from courses
@@ -100,17 +139,31 @@ of_actions as (
         cast(null as string) as raw_record,
         facts.delivery_fact
     from asked
-        lateral view explode(transform(actions, report -> {{ row_of('attempt', **{
-            'fact': "case when array_contains(effects, report.moment) then 'applied' else 'rejected' end",
-            'reason': "case when array_contains(effects, report.moment) then null when began_at < report.moment then 'not_applicable' else 'unknown_sequence' end",
-            'detail': "case when array_contains(effects, report.moment) then null when began_at < report.moment then"
-                ~ " case " ~ unturned ~ "when report.what in ('terminate', 'close') then 'the sequence has ended'"
-                ~ " when report.what = 'reset' then 'no sequence of this ruleset begins at such a number' else concat('there is nothing to ', report.what) end"
-                ~ " else 'nothing of it has come yet' end",
-            'at_us': 'report.at_us', 'input': 'report.input', 'input_intake': 'report.intake', 'input_place': 'report.place',
-        }) }})) facts as delivery_fact
+        lateral view explode(transform(actions, report -> {% call new_row('attempt') %}
+            case when array_contains(effects, report.moment) then 'applied' else 'rejected' end as fact,
+            case
+                when array_contains(effects, report.moment) then null
+                when began_at < report.moment then 'not_applicable'
+                else 'unknown_sequence'
+            end as reason,
+            case
+                when array_contains(effects, report.moment) then null
+                when began_at < report.moment then case
+                    -- Actions that the settings of the order group rule out.
+                    {{ turned_away() }}
+                    when report.what in ('terminate', 'close') then 'the sequence has ended'
+                    when report.what = 'reset' then 'no sequence of this ruleset begins at such a number'
+                    else concat('there is nothing to ', report.what)
+                end
+                else 'nothing of it has come yet'
+            end as detail,
+            report.at_us as at_us,
+            report.input as input,
+            report.intake as input_intake,
+            report.place as input_place
+        {% endcall %})) facts as delivery_fact
 
-),
+), -- noqa: enable=LT02
 
 final as (
 

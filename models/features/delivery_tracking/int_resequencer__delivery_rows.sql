@@ -1,5 +1,11 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
+{%- set due_at %}
+    case
+        when delivery_fact.fact = 'input' then timestamp_micros(delivery_fact.at_us)
+        else timestamp_micros(delivery_fact.course.due.us)
+    end
+{% endset %}
 with delivery_facts as (
 
     select * from {{ ref('int_resequencer__delivery_facts') }}
@@ -30,7 +36,7 @@ final as (
             'reason': 'delivery_fact.reason',
             'detail': 'delivery_fact.detail',
             'settled_at': 'timestamp_micros(delivery_fact.at_us)',
-            'due_at': "case when delivery_fact.fact = 'input' then timestamp_micros(delivery_fact.at_us) else timestamp_micros(delivery_fact.course.due.us) end",
+            'due_at': due_at,
             'is_stand_in': 'false',
             'attempt': "case when delivery_fact.fact <> 'input' then delivery_facts.delivery_fact end",
             'input': 'delivery_fact.input',

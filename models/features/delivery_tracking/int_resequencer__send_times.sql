@@ -6,6 +6,10 @@
     messages that are tried again later, or that operators decide about. A fold follows these, and no others, in the order of release:
     when each is sent depends on those before it (docs/decisions/0010-facts-win.md). A resume is for the first message it can be about.
 -#}
+{%- set unused_actions %}
+    filter(actions, report -> report.what <> 'resume' or not exists(holds, hold -> array_contains(hold.acted, report.moment)))
+{% endset %}
+{%- set settled_at %}coalesce(after.course.settled_at, {{ never() }}){% endset %}
 with settling as (
 
     select * from {{ ref('int_resequencer__settle_times') }}
@@ -70,9 +74,7 @@ followed as (
                         ) }}
                     )),
                     start -> struct(start.ended, {{ course(
-                        'start', 'message.reports',
-                        "filter(actions, report -> report.what <> 'resume' or not exists(holds, hold -> array_contains(hold.acted, report.moment)))",
-                        'message.number', 'start.ended', 'by_the_clock'
+                        'start', 'message.reports', unused_actions, 'message.number', 'start.ended', 'by_the_clock'
                     ) }} as course)
                 ),
                 after -> cast(struct(
@@ -83,8 +85,8 @@ followed as (
                         when message.course.is_failed then {{ moment_of_timer('-9223372036854775808') }}
                         else after.course.failed_at
                     end,
-                    least({{ after_reports('coalesce(after.course.settled_at, ' ~ never() ~ ')') }}, after.ended),
-                    least(coalesce(after.course.settled_at, {{ never() }}), after.ended),
+                    least({{ after_reports(settled_at) }}, after.ended),
+                    least({{ settled_at }}, after.ended),
                     after.course.final_at,
                     after.course.acted
                 ) as {{ row_type('hold') }})

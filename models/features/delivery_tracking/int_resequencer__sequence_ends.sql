@@ -20,7 +20,8 @@ timed as (
         min(
             case
                 when sent.kind = 'state' and sent.entry.arrival_moment is null then {{ moment_of_timer('-9223372036854775808') }}
-                when sent.kind in ('message', 'state'){{ ' and sent.entry.is_orderable' if has_mode('restarts') }} then sent.entry.arrival_moment
+                when sent.kind in ('message', 'state'){{ ' and sent.entry.is_orderable' if has_mode('restarts') }}
+                    then sent.entry.arrival_moment
             end
         ) over whole_epoch as opened_at,
         max(sent.entry.last) over whole_epoch as last,
@@ -48,7 +49,9 @@ timed as (
         ) over whole_epoch as settled_up_to,
         min(
             case
-                when sent.ready_moment is not null and not sent.is_holding and sent.on_failure = 'terminate' and sent.given_up_at is not null
+                when
+                    sent.ready_moment is not null and not sent.is_holding
+                    and sent.on_failure = 'terminate' and sent.given_up_at is not null
                     then struct(greatest(sent.sent, sent.given_up_at) as moment, sent.release_position)
             end
         ) over whole_epoch as failure
@@ -76,7 +79,9 @@ completing as (
             )
         end as completed_at,
         {% if feature_in_use('epochs') -%}
-        min(opened_at) over (partition by sequence_hash order by epoch desc range between unbounded preceding and 1 preceding) as next_opened_at
+        min(opened_at) over (
+            partition by sequence_hash order by epoch desc range between unbounded preceding and 1 preceding
+        ) as next_opened_at
         {%- else -%}
         cast(null as {{ row_type('moment') }}) as next_opened_at
         {%- endif %}
@@ -105,7 +110,8 @@ ending as (
 
 judged as (
 
-    -- One row per row of int_resequencer__entries_with_outcomes, with whether its message is sent by the clock, and not after its epoch has ended.
+    -- One row per row of int_resequencer__entries_with_outcomes. Flags the messages that are sent by the clock, and not after the end of
+    -- their epoch.
     select
         *,
         coalesce(

@@ -27,7 +27,8 @@ entries as (
             courses.ended is null or courses.passes_at is null
         ) as is_before_end,
         coalesce(courses.delivers and case courses.kind
-            when 'message' then courses.entry.arrival_moment > courses.ended.moment and coalesce(courses.entry.position > courses.passed, true)
+            when 'message'
+                then courses.entry.arrival_moment > courses.ended.moment and coalesce(courses.entry.position > courses.passed, true)
             when 'fill' then not is_before_end or courses.entry.arrival_moment > courses.ended.moment
         end, false) as comes_after_end,
         coalesce(
@@ -58,8 +59,11 @@ final as (
             and if(entry.holds_whole, entry.is_released and coalesce(entry.release_moment < entry.extras.ends_at, true), entry.is_ready)
             and (is_given_up or (comes_after_end and entry.extras.ready_moment is null)), false
         )) * (1 + entry.stand_ins) as unused_places,
-        last(case when entry.is_first_copy and coalesce(entry.position > entry.threshold, true) and not comes_after_end then entry.position end)
-            ignore nulls over before_this as received_by_end,
+        last(
+            case
+                when entry.is_first_copy and coalesce(entry.position > entry.threshold, true) and not comes_after_end then entry.position
+            end
+        ) ignore nulls over before_this as received_by_end,
         waits,
         is_before_end,
         case

@@ -1,9 +1,9 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
-    sent(k)  =  max( ready(k), max{ settle(j) : j < k } ) where deliveries are acknowledged, with settle(j) = max( ready(j), what settles j ):
-    one running maximum. What cannot be known before it is known when a message was sent (is_holding: failures that are tried again
-    later, or that operators decide about; without acknowledgements all failures) is left out here, and comes from int_resequencer__send_times.
+    With acknowledgements, a message is sent once it is ready and all earlier messages are settled. A message is settled no earlier
+    than it is ready, so this is one running maximum. Some failures depend on the send time (is_holding): those that are retried later
+    or wait for an operator, and all failures without acknowledgements. int_resequencer__send_times handles these.
 -#}
 with with_reports as (
 

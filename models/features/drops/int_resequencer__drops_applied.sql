@@ -1,6 +1,7 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('drops')) }}
 
 {#- What operators throw away (drop) takes no part any more, nor what repeated it before. Suspensions end, by it or as a gap is filled. -#}
+{%- set not_suspended %}cast(null as bigint) as suspended_at, cast(null as bigint) as suspended_by{% endset %}
 with entries as (
 
     select * from {{ previous_step() }}
@@ -23,12 +24,16 @@ found as (
         thrown_out.thrown.resumed,
         thrown_out.thrown.stays_suspended,
         array_max(transform(
-            filter(thrown_out.thrown.resumed, one -> one.arrival_moment > entries.arrival_moment and entries.position >= one.from_position), one -> one.arrival_moment
+            filter(thrown_out.thrown.resumed, one -> one.arrival_moment > entries.arrival_moment and entries.position >= one.from_position),
+            one -> one.arrival_moment
         )) as resumes_at,
         array_min(transform(
-            filter(thrown_out.thrown.resumed, one -> one.from_position = try_add(entries.position, 1) and one.since_us is not null), one -> greatest(one.since_us, entries.arrival_moment.us)
+            filter(thrown_out.thrown.resumed, one -> one.from_position = try_add(entries.position, 1) and one.since_us is not null),
+            one -> greatest(one.since_us, entries.arrival_moment.us)
         )) as suspended_us,
-        try_element_at(filter(thrown_out.thrown.removed, one -> one.arrival_moment = entries.arrival_moment and entries.kind = 'message'), 1) as removed
+        try_element_at(
+            filter(thrown_out.thrown.removed, one -> one.arrival_moment = entries.arrival_moment and entries.kind = 'message'), 1
+        ) as removed
     from entries
     left join thrown_out
         on
@@ -41,8 +46,8 @@ found as (
 
 baking as (
 
-    -- With when it bakes. In a sequence that stays suspended nothing does, nor what waited above its last number. What stands below a gap too
-    -- large had its turn as that began to suspend.
+    -- Sets the deadline. There is none in a sequence that stays suspended, or for a message that was held above the last number. The
+    -- message below an oversized gap was ready when the suspension began.
     select
         * except (suspended_us, stays_suspended, removed),
         case when removed.reason <> 'after_last' then removed end as removed,
@@ -57,17 +62,22 @@ baking as (
 final as (
 
     -- What had waited in a suspended sequence bakes as that goes on, at the earliest.
+    -- sqlfluff misjudges the indentation around call blocks.
+    -- noqa: disable=LT02
     select
         * except (state, resumed, resumes_at, removed, rejected_as, deadline_us, bakes_from_us, extras),
         coalesce(removed.reason, rejected_as) as rejected_as,
         bakes_from_us as deadline_us,
         case
             when removed is not null then {{ extras_with(removed_at='removed.removed_at') }}
-            when kind = 'state' and size(resumed) > 0 then {{ extras_with(state=row_with('state', row_fields().sequence_state, suspended_at='cast(null as bigint)', suspended_by='cast(null as bigint)')) }}
+            when kind = 'state' and size(resumed) > 0 then {% call updated_extras() %}
+                {{ updated('state', row_fields().sequence_state, not_suspended) }} as state
+            {% endcall %}
             when resumes_at.us = bakes_from_us then {{ extras_with(resumes_at='resumes_at') }}
             else extras
         end as extras
     from baking
+    -- noqa: enable=LT02
 
 )
 

@@ -28,14 +28,17 @@ counted as (
         coalesce(openings.newest_epoch, max(entries.epoch) over whole_sequence, 1) as newest_epoch,
         coalesce(
             entries.epoch,
-            coalesce(openings.newest_epoch, max(entries.epoch) over whole_sequence, 1) + size(filter(coalesce(openings.openings, array()), opening -> opening <= entries.arrival_moment)),
+            coalesce(openings.newest_epoch, max(entries.epoch) over whole_sequence, 1) + size(
+                filter(coalesce(openings.openings, array()), opening -> opening <= entries.arrival_moment)
+            ),
             1
         ) as epoch,
         openings.openings,
         order_groups.step
     from entries
     left join order_groups on entries.order_group = order_groups.order_group
-    left join openings on entries.is_orderable and entries.sequence_hash = openings.sequence_hash and entries.sequence_id = openings.sequence_id
+    left join openings
+        on entries.is_orderable and entries.sequence_hash = openings.sequence_hash and entries.sequence_id = openings.sequence_id
     window whole_sequence as (partition by entries.sequence_hash, entries.sequence_id)
 
 ),
@@ -45,7 +48,9 @@ final as (
     -- With the number its epoch begins at, where an operator has said one.
     select
         * except (start_position, newest_epoch, openings, step),
-        coalesce(max(case when kind = 'state' then {{ position_of('extras.state.begins_at') }} end) over whole_epoch, start_position) as start_position
+        coalesce(
+            max(case when kind = 'state' then {{ position_of('extras.state.begins_at') }} end) over whole_epoch, start_position
+        ) as start_position
     from counted
     where kind <> 'state' or arrival_moment is null or array_contains(openings, arrival_moment) or stands_again
     window whole_epoch as (partition by sequence_hash, sequence_id, epoch)

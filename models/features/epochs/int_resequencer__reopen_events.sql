@@ -85,7 +85,9 @@ final as (
                 case
                     when entries.kind in ('message', 'fill') and entries.epoch is not null then struct(
                         entries.position, entries.deadline_us,
-                        case when entries.kind = 'message' then coalesce(entries.extras.baking_since_us, entries.arrival_moment.us) end as came_us
+                        case
+                            when entries.kind = 'message' then coalesce(entries.extras.baking_since_us, entries.arrival_moment.us)
+                        end as came_us
                     )
                 end
             ) as held,
@@ -120,7 +122,8 @@ final as (
         and not order_groups.follows
     group by
         entries.sequence_hash, entries.sequence_id, entries.start_position,
-        order_groups.algorithm, order_groups.reopens, order_groups.expire_us, order_groups.alarm_us, order_groups.partial_us, order_groups.step
+        order_groups.algorithm, order_groups.reopens, order_groups.expire_us,
+        order_groups.alarm_us, order_groups.partial_us, order_groups.step
     having max(entries.kind = 'message' and entries.epoch is null) or max(acted.events is not null)
 
 )

@@ -1,22 +1,30 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('reopens')) }}
 
 {#-
-    When sequences start again: each opening depends on the epoch before it, so the new messages of such a sequence are read one after
-    the other, by a fold. It gives the openings only; after it each epoch is ordered like a sequence of its own. For each message:
-      silence  the epoch has ended if for expire_after nothing arrived or was reported, and nothing suspended it; or partial_after its first
-               message
-      bake     what had baked when the message arrived is ready
-      follow   and so is what follows that without a gap
-      open     if the last number is ready by then, or the epoch has ended, the message opens the next epoch
-      accept   it is held in the epoch it belongs to; a last number it announces counts, and what is above that is no longer held
+    Finds when each new epoch opens. An opening depends on the epoch before it, so a fold reads the sequence's events in order.
+    Later steps order each epoch like a sequence of its own. The phases for each event:
+      silence  end the epoch after expire_after of inactivity unless it is suspended, or partial_after after its first message
+      bake     move the threshold past the messages whose deadline has passed
+      follow   move it on over consecutive numbers
+      open     open the next epoch if the last number is ready, or if the epoch has ended
+      accept   hold the message; record the last number that it announces, and stop holding messages above that
       follow   as above
-    A message that no epoch would take (below the start, above the last number it announces, or announcing two) opens none. held: the
-    messages that are not ready, at first those that the newest epoch carried over. A number may be in it twice: only its position
-    and its times are read, and the message that arrived first bakes first, so the second changes nothing.
+    A message opens no epoch if it is below the start, is above the last number that it announces, or announces two.
+    `state.held` lists the messages that are not ready. It starts with those that the newest epoch carried forward. A duplicate in it
+    is harmless: only positions and times are read, and the first copy has the earlier deadline.
 -#}
 {%- set fields = [
     'threshold', 'last_position', 'held', 'openings', 'begins_at', 'has_ended', 'has_begun', 'last_us', 'first_us', 'failing',
 ] %}
+{%- set message_us %}case when event.action = 'message' then event.arrival_moment.us end{% endset %}
+{%- set new_epoch %}
+    array_append(state.openings, event.arrival_moment) as openings,
+    cast(null as bigint) as threshold,
+    cast(null as bigint) as last_position,
+    slice(state.held, 1, 0) as held,
+    false as has_ended,
+    cast(null as bigint) as first_us
+{% endset %}
 with reopening as (
 
     select * from {{ ref('int_resequencer__reopen_events') }}
@@ -26,6 +34,8 @@ with reopening as (
 final as (
 
     -- One row per such sequence: its newest epoch, and the moments at which others open.
+    -- sqlfluff misjudges the indentation around call blocks.
+    -- noqa: disable=LT02
     select
         sequence_hash,
         sequence_id,
@@ -37,53 +47,83 @@ final as (
                 array('silence', 'bake', 'follow', 'open', 'accept', 'follow'),
                 before_event,
                 (state, phase) -> case
-                    when phase = 'silence' then {{ row_with('state', fields,
-                        has_ended='state.has_ended or coalesce(event.arrival_moment.us >= least(' ~ expires_us('state.last_us') ~ ', state.first_us + rules.partial_us), false)',
-                        last_us="case when event.action <> 'fill' then greatest(state.last_us, event.arrival_moment.us) else state.last_us end"
-                    ) }}
-                    when phase = 'accept' and event.action in ('failing', 'settled') then {{ row_with('state', fields,
-                        failing="case when event.action = 'failing' and not state.has_ended then array_union(state.failing, array(event.subject)) else array_remove(state.failing, event.subject) end"
-                    ) }}
+                    when phase = 'silence' then {% call updated('state', fields) %}
+                        state.has_ended or coalesce(
+                            event.arrival_moment.us >= least({{ expires_us('state.last_us') }}, state.first_us + rules.partial_us), false
+                        ) as has_ended,
+                        case
+                            when event.action <> 'fill' then greatest(state.last_us, event.arrival_moment.us)
+                            else state.last_us
+                        end as last_us
+                    {% endcall %}
+                    when phase = 'accept' and event.action in ('failing', 'settled') then {% call updated('state', fields) %}
+                        case
+                            when event.action = 'failing' and not state.has_ended then array_union(state.failing, array(event.subject))
+                            else array_remove(state.failing, event.subject)
+                        end as failing
+                    {% endcall %}
                     when phase in ('open', 'accept') and event.action in ('failing', 'settled', 'asked') then state
-                    when phase = 'accept' and event.action = 'drop' then {{ row_with('state', fields,
-                        held='filter(state.held, waiting -> not waiting.position between event.position and event.to_position)'
-                    ) }}
-                    when phase in ('open', 'accept') and event.action in ('terminate', 'close') then {{ row_with('state', fields, has_ended='state.has_begun', failing='case when state.has_begun then slice(state.failing, 1, 0) else state.failing end') }}
-                    when phase = 'open' and event.action = 'reset' and state.has_begun then {{ row_with('state', fields,
-                        threshold='cast(null as bigint)', last_position='cast(null as bigint)', held='slice(state.held, 1, 0)', begins_at='event.position', has_ended='false', failing='slice(state.failing, 1, 0)', first_us='cast(null as bigint)',
-                        openings='array_append(state.openings, event.arrival_moment)'
-                    ) }}
+                    when phase = 'accept' and event.action = 'drop' then {% call updated('state', fields) %}
+                        filter(state.held, waiting -> not waiting.position between event.position and event.to_position) as held
+                    {% endcall %}
+                    when phase in ('open', 'accept') and event.action in ('terminate', 'close') then {% call updated('state', fields) %}
+                        state.has_begun as has_ended,
+                        case when state.has_begun then slice(state.failing, 1, 0) else state.failing end as failing
+                    {% endcall %}
+                    when phase = 'open' and event.action = 'reset' and state.has_begun then {% call updated('state', fields) %}
+                        {{ new_epoch }},
+                        event.position as begins_at,
+                        slice(state.failing, 1, 0) as failing
+                    {% endcall %}
                     when phase in ('open', 'accept') and event.action = 'reset' then state
-                    when phase = 'bake' then {{ row_with('state', fields, threshold="greatest(state.threshold, array_max(transform(filter(state.held, waiting -> waiting.deadline_us <= event.arrival_moment.us), waiting -> waiting.position)))") }}
-                    when phase = 'follow' and is_contiguous then {{ row_with('state', fields, threshold="aggregate(
-                        array_sort(transform(state.held, waiting -> waiting.position)), state.threshold,
-                        (threshold, position) -> case when position = coalesce(try_add(threshold, 1), case when threshold is null then state.begins_at end) then position else threshold end
-                    )") }}
-                    when phase = 'open' and reopens and (state.threshold >= state.last_position or state.has_ended) and not (event.is_refused or event.is_beyond or coalesce(event.position < start_position, false))
-                        then {{ row_with('state', fields,
-                            threshold='cast(null as bigint)', last_position='cast(null as bigint)', held='slice(state.held, 1, 0)', begins_at='start_position', has_ended='false', first_us='cast(null as bigint)',
-                            openings='array_append(state.openings, event.arrival_moment)'
-                        ) }}
-                    when phase = 'accept' and not (event.is_refused or coalesce(event.position < state.begins_at, false)) then {{ row_with('state', fields,
-                        has_begun="state.has_begun or event.action = 'message'",
-                        first_us="coalesce(state.first_us, case when event.action = 'message' then event.arrival_moment.us end)",
-                        last_position='coalesce(state.last_position, event.announced_last)',
-                        held="filter(
-                            case
-                                when coalesce(event.announced_last <> state.last_position, false) then state.held
-                                else array_append(state.held, struct(event.position, event.deadline_us, case when event.action = 'message' then event.arrival_moment.us end as came_us))
-                            end,
-                            waiting -> coalesce(waiting.position > state.threshold, true)
+                    when phase = 'bake' then {% call updated('state', fields) %}
+                        greatest(state.threshold, array_max(transform(
+                            filter(state.held, waiting -> waiting.deadline_us <= event.arrival_moment.us), waiting -> waiting.position
+                        ))) as threshold
+                    {% endcall %}
+                    when phase = 'follow' and is_contiguous then {% call updated('state', fields) %}
+                        aggregate(
+                            array_sort(transform(state.held, waiting -> waiting.position)),
+                            state.threshold,
+                            (threshold, position) -> case
+                                when position = coalesce(try_add(threshold, 1), case when threshold is null then state.begins_at end)
+                                    then position
+                                else threshold
+                            end
+                        ) as threshold
+                    {% endcall %}
+                    when
+                        phase = 'open' and reopens and (state.threshold >= state.last_position or state.has_ended)
+                        and not (event.is_refused or event.is_beyond or coalesce(event.position < start_position, false))
+                        then {% call updated('state', fields) %}
+                            {{ new_epoch }},
+                            start_position as begins_at
+                        {% endcall %}
+                    when phase = 'accept' and not (event.is_refused or coalesce(event.position < state.begins_at, false))
+                        then {% call updated('state', fields) %}
+                            state.has_begun or event.action = 'message' as has_begun,
+                            coalesce(state.first_us, {{ message_us }}) as first_us,
+                            coalesce(state.last_position, event.announced_last) as last_position,
+                            filter(
+                                case
+                                    when coalesce(event.announced_last <> state.last_position, false) then state.held
+                                    else array_append(state.held, struct(event.position, event.deadline_us, {{ message_us }} as came_us))
+                                end,
+                                waiting -> coalesce(waiting.position > state.threshold, true)
                                 and coalesce(waiting.position <= coalesce(state.last_position, event.announced_last), true)
-                        )"
-                    ) }}
-                    when phase = 'accept' then {{ row_with('state', fields, has_begun='true', first_us="coalesce(state.first_us, case when event.action = 'message' then event.arrival_moment.us end)") }}
+                            ) as held
+                        {% endcall %}
+                    when phase = 'accept' then {% call updated('state', fields) %}
+                        true as has_begun,
+                        coalesce(state.first_us, {{ message_us }}) as first_us
+                    {% endcall %}
                     else state
                 end
             ),
             after -> after.openings
         ) as openings
     from reopening
+    -- noqa: enable=LT02
 
 )
 

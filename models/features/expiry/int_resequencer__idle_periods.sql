@@ -39,13 +39,20 @@ counted as (
         sequence_hash,
         expire_us,
         first(actions, true) as actions,
-        min(case when kind = 'message' then {{ original_arrival('entry.') }} when kind = 'state' then {{ moment_of_timer('-9223372036854775808') }} end) as began_at,
+        min(
+            case
+                when kind = 'message' then {{ original_arrival('entry.') }}
+                when kind = 'state' then {{ moment_of_timer('-9223372036854775808') }}
+            end
+        ) as began_at,
         concat(
             collect_list(
                 case
                     -- A repeated id (unique_ids) counts for nothing else.
                     when kind = 'message' and entry.rejected_as = 'duplicate' and entry.extras.removed_at is null then null
-                    when kind = 'message' and (entry.is_new or {{ original_arrival('entry.') }}.us > (select batch.previous_clock_us from batch))
+                    when
+                        kind = 'message'
+                        and (entry.is_new or {{ original_arrival('entry.') }}.us > (select batch.previous_clock_us from batch))
                         then {{ original_arrival('entry.') }}.us
                     when kind = 'state' then entry.extras.state.gate.last_activity_us
                 end
@@ -80,7 +87,9 @@ active as (
         sequence_hash,
         expire_us,
         kept,
-        array_sort(array_distinct(concat(moments, transform(filter(actions, report -> report.moment > began_at), report -> report.at_us)))) as moments,
+        array_sort(
+            array_distinct(concat(moments, transform(filter(actions, report -> report.moment > began_at), report -> report.at_us)))
+        ) as moments,
         greatest(array_max(counted.moments), array_max(filter(actions, report -> report.moment > began_at).at_us)) as last_us
     from counted
 

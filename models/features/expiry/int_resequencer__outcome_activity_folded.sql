@@ -1,12 +1,12 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('expiring_epochs')) }}
 
 {#-
-    What is reported of messages, as far as it tells whether their sequences are silent (expire_after): one report after the
-    other. As int_resequencer__idle_periods has it (by the same macro heard_next), which comes too late to say what begins when.
+    Folds each message's reports to find those that count as activity (expire_after). int_resequencer__idle_periods applies the
+    same rule (macro heard_next), but it runs after epochs are assigned.
 -#}
 {%- set fields = ['attempts', 'is_failing', 'is_over', 'is_again', 'events'] %}
-{%- set settled = {'events': "array_append(state.events, struct(report.moment as moment, 'settled' as action))"} %}
-{%- set failing = {'events': "array_append(state.events, struct(report.moment as moment, 'failing' as action))"} %}
+{%- set settled %}array_append(state.events, struct(report.moment as moment, 'settled' as action)) as events{% endset %}
+{%- set failing %}array_append(state.events, struct(report.moment as moment, 'failing' as action)) as events{% endset %}
 with followed as (
 
     -- Of sequences that expire, with how many failures they bear.

@@ -41,7 +41,9 @@ outcomes as (
         addressed.message_intake as intake,
         addressed.message_place as place,
         max(addressed.message_number) as number,
-        collect_list(struct(addressed.moment, addressed.record.outcome as what, {{ fingerprint_of('addressed.record') }} as fingerprint)) as reports
+        collect_list(
+            struct(addressed.moment, addressed.record.outcome as what, {{ fingerprint_of('addressed.record') }} as fingerprint)
+        ) as reports
     from addressed
     where addressed.kind = 'delivery' and addressed.message_intake is not null
     group by addressed.sequence_hash, addressed.message_group, addressed.message_intake, addressed.message_place
@@ -83,7 +85,9 @@ final as (
                 report -> struct(report.moment, report.what)
             ),
             transform(
-                filter(coalesce(asked.reports, array()), report -> coalesce(known.number, outcomes.number) between report.low and report.high),
+                filter(
+                    coalesce(asked.reports, array()), report -> coalesce(known.number, outcomes.number) between report.low and report.high
+                ),
                 report -> struct(report.moment, report.what)
             )
         )) as reports

@@ -49,7 +49,9 @@ leaving as (
     select
         *,
         kind in ('message', 'fill') and (is_accepted or extras.ready_moment is not null)
-        and coalesce(arrival_moment < ends_at and (last is null or position <= last.position or last.known_at >= ends_at), false) as leaves_in_part,
+        and coalesce(
+            arrival_moment < ends_at and (last is null or position <= last.position or last.known_at >= ends_at), false
+        ) as leaves_in_part,
         kind in ('message', 'fill') and coalesce(arrival_moment >= ends_at, false) as is_behind
     from ending
 
@@ -60,8 +62,10 @@ passing as (
     -- left_up_to: the highest number that has left or is skipped then.
     select
         *,
-        greatest(max(case when leaves_in_part then position end) over whole_epoch, threshold, case when last.known_at < ends_at then last.position end)
-            as passed,
+        greatest(
+            max(case when leaves_in_part then position end) over whole_epoch, threshold,
+            case when last.known_at < ends_at then last.position end
+        ) as passed,
         coalesce(max(case when kind = 'state' then extras.state.last_position end) over whole_epoch, 0)
         + coalesce(sum(case when leaves_in_part and kind = 'message' then 1 end) over up_to_here, 0) as place_in_part
     from leaving
@@ -79,7 +83,9 @@ received as (
     -- gap_seen_us: what left in part has shown the gaps below it, even where a last number that came later lies below it.
     select
         * except (gap_seen_us),
-        least(gap_seen_us, min(case when leaves_in_part and kind = 'message' then arrival_moment.us end) over here_and_above) as gap_seen_us,
+        least(
+            gap_seen_us, min(case when leaves_in_part and kind = 'message' then arrival_moment.us end) over here_and_above
+        ) as gap_seen_us,
         greatest(max(case when is_first_copy and position <= passed then position end) over whole_epoch, threshold) as received_up_to
     from passing
     window
@@ -102,12 +108,17 @@ final as (
         case when is_behind then null when leaves_in_part then ends_at else release_moment end as release_moment,
         case when is_behind then ends_at else previous_ready_moment end as previous_ready_moment,
         case when leaves_in_part then place_in_part else release_position end as release_position,
-        case when writes_state and ends_at.us <= (select batch.clock_us from {{ ref('int_resequencer__current_batch') }} as batch) then passed end
-            as left_up_to,
-        case when writes_state and last.known_at < ends_at and coalesce(last.position > received_up_to, last.position >= start_position) then named_struct(
-            'range_start', coalesce(try_add(received_up_to, 1), start_position), 'range_end', last.position, 'state', 'skipped',
-            'detected_us', last.known_at.us, 'blocking_us', cast(null as bigint)
-        ) end as tail
+        case
+            when writes_state and ends_at.us <= (select batch.clock_us from {{ ref('int_resequencer__current_batch') }} as batch)
+                then passed
+        end as left_up_to,
+        case
+            when writes_state and last.known_at < ends_at and coalesce(last.position > received_up_to, last.position >= start_position)
+                then named_struct(
+                    'range_start', coalesce(try_add(received_up_to, 1), start_position), 'range_end', last.position, 'state', 'skipped',
+                    'detected_us', last.known_at.us, 'blocking_us', cast(null as bigint)
+                )
+        end as tail
     from received
 
 )

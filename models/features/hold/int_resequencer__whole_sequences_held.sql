@@ -19,10 +19,16 @@ ending as (
     select
         ready.*,
         coalesce(order_groups.holds_whole, false) as holds_whole,
-        min(case when (ready.is_accepted or ready.extras.ready_moment is not null) and ready.position >= ready.last.position then ready.ready_moment end)
-            over whole_sequence as last_ready_at,
+        min(
+            case
+                when (ready.is_accepted or ready.extras.ready_moment is not null) and ready.position >= ready.last.position
+                    then ready.ready_moment
+            end
+        ) over whole_sequence as last_ready_at,
         coalesce(max(case when ready.kind = 'state' then ready.extras.state.last_position end) over whole_sequence, 0)
-        + coalesce(sum(case when ready.ready_moment is not null and ready.kind = 'message' then 1 + ready.stand_ins end) over up_to_here, 0) as whole_position,
+        + coalesce(
+            sum(case when ready.ready_moment is not null and ready.kind = 'message' then 1 + ready.stand_ins end) over up_to_here, 0
+        ) as whole_position,
         last(
             case
                 when ready.is_accepted or ready.extras.ready_moment is not null
@@ -65,7 +71,9 @@ final as (
 
     -- One row per entry. release_moment: of what is held as a whole, when its sequence leaves; of all else, when it is ready.
     select
-        * except (last_ready_at, whole_at, whole_position, release_moment, release_position, previous_accepted, previous_ready_moment, held_below),
+        * except (
+            last_ready_at, whole_at, whole_position, release_moment, release_position, previous_accepted, previous_ready_moment, held_below
+        ),
         case when holds_whole then whole_position else release_position end as release_position,
         case when holds_whole then held_below else previous_accepted end as previous_accepted,
         case when holds_whole then whole_at else previous_ready_moment end as previous_ready_moment,

@@ -1,9 +1,10 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
 {#- What the fold of int_resequencer__links_folded goes over. -#}
-{%- set message = 'struct(extras.link.first as first, arrival_moment, position, extras.link.needs as needs,'
-    ~ ' deadline_us, message.body_hash)' %}
-{%- set nothing = 'cast(null as ' ~ row_type('linked_message') ~ ')' %}
+{%- set message %}
+    struct(extras.link.first as first, arrival_moment, position, extras.link.needs as needs, deadline_us, message.body_hash)
+{% endset %}
+{%- set nothing %}cast(null as {{ row_type('linked_message') }}){% endset %}
 with entries as (
 
     select * from {{ previous_step('contiguous_entries') }}
@@ -47,7 +48,10 @@ gathered as (
             end),
             collect_list(case
                 when in_fold and deadline_moment is not null
-                    then struct(deadline_moment as at, 2 as place, -extras.link.first as descending_sort_key, 'bake' as what, {{ message }} as message)
+                    then struct(
+                        deadline_moment as at, 2 as place, -extras.link.first as descending_sort_key,
+                        'bake' as what, {{ message }} as message
+                    )
             end)
         ) as happening,
         cast(struct(
@@ -74,7 +78,11 @@ final as (
             gathered.happening,
             case
                 when gathered.last is not null
-                    then array(struct(gathered.last.known_at as at, 0 as place, 0L as descending_sort_key, 'last' as what, {{ nothing }} as message))
+                    then array(
+                        struct(
+                            gathered.last.known_at as at, 0 as place, 0L as descending_sort_key, 'last' as what, {{ nothing }} as message
+                        )
+                    )
                 else array()
             end,
             array(struct(batch.by_the_clock as at, 3 as place, 0L as descending_sort_key, 'clock' as what, {{ nothing }} as message))

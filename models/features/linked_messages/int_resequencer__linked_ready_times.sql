@@ -1,6 +1,13 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
 {#- Messages that say themselves what they follow (span_to, previous): what the fold has found of them. -#}
+{%- set link_changes %}
+    reason as reason,
+    settles as settles,
+    covers as covers,
+    was_held as was_held,
+    case when writes_state then by_clock end as ranges
+{% endset %}
 with entries as (
 
     select * from {{ previous_step('contiguous_entries') }}
@@ -47,7 +54,8 @@ found as (
     left join findings
         on
             entries.kind = 'message' and entries.is_eligible
-            and entries.sequence_hash = findings.sequence_hash and entries.epoch = findings.epoch and entries.arrival_moment = findings.arrival_moment
+            and entries.sequence_hash = findings.sequence_hash and entries.epoch = findings.epoch
+            and entries.arrival_moment = findings.arrival_moment
     window by_position as (
         partition by entries.sequence_hash, entries.sequence_id, entries.epoch order by entries.position, entries.arrival_moment
     )
@@ -95,19 +103,20 @@ final as (
         coalesce(
             extras.release_position,
             released_before + count(case when found_ready_at is not null then 1 end) over (
-                partition by sequence_hash, sequence_id, epoch order by position, arrival_moment rows between unbounded preceding and current row
+                partition by sequence_hash, sequence_id, epoch
+                order by position, arrival_moment
+                rows between unbounded preceding and current row
             )
         ) as release_position,
         -- What only other algorithms know.
         false as is_late, false as is_claimed, cast(0 as bigint) as stand_ins,
         cast(null as bigint) as received_below, cast(null as {{ row_type('suspension') }}) as suspension,
-        cast(null as bigint) as session_end_us, cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as previous_accepted,
+        cast(null as bigint) as session_end_us,
+        cast(null as struct<position: bigint, kind: string, body_hash: bigint>) as previous_accepted,
         cast(null as {{ row_type('skipped_range') }}) as skipped, cast(null as {{ row_type('skipped_range') }}) as enclosing_range,
         cast(null as {{ row_type('moment') }}) as previous_ready_moment, cast(null as {{ row_type('moment') }}) as claimed_at,
         case
-            when kind = 'message' or writes_state then {{ extras_with(link=row_with('extras.link', row_fields().link,
-                reason='reason', settles='settles', covers='covers', was_held='was_held', ranges='case when writes_state then by_clock end'
-            )) }}
+            when kind = 'message' or writes_state then {{ extras_with(link=updated('extras.link', row_fields().link, link_changes)) }}
             else extras
         end as extras
     from covering

@@ -1,9 +1,18 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
 {#-
-    Messages that say themselves what they follow (span_to, previous). One that covers several numbers stands at the last of them: that decides
-    whether it lies before the start, above the last number, or is the last. What it has to follow stands beside it (extras.link.needs).
+    Finds the numbers that a linked message covers (span_to, previous), and the number it must follow (extras.link.needs). Its
+    position is the last number it covers. That decides whether it is before the start, above the last number, or the last.
 -#}
+{%- set link_changes %}
+    linked_by as linked_by,
+    first_covered as first,
+    case
+        when first_covered = start_position then null
+        when linked_by = 'span_to' then coalesce(try_subtract(first_covered, 1), first_covered)
+        else linked_number
+    end as needs
+{% endset %}
 with entries as (
 
     select * from {{ previous_step() }}
@@ -39,11 +48,10 @@ final as (
     select
         * except (first_covered, linked_by, linked_number, position, extras),
         case when linked_by = 'span_to' then coalesce(linked_number, position) else position end as position,
-        case when linked_by is null then extras else {{ extras_with(link=row_with('extras.link', row_fields().link,
-            linked_by='linked_by',
-            first='first_covered',
-            needs="case when first_covered = start_position then null when linked_by = 'span_to' then coalesce(try_subtract(first_covered, 1), first_covered) else linked_number end"
-        )) }} end as extras
+        case
+            when linked_by is null then extras
+            else {{ extras_with(link=updated('extras.link', row_fields().link, link_changes)) }}
+        end as extras
     from linking
 
 )

@@ -48,7 +48,9 @@ known as (
         max(coalesce(ledger.attempt.attempt, 1)) as attempts,
         max(coalesce(ledger.disposition = 'dead_letter', false)) as is_dead,
         collect_set(case when ledger.disposition = 'attempt' then {{ fingerprint_of('ledger.attempt.input') }} end) as counted,
-        max(coalesce(ledger.disposition in ('flight', 'course') and ledger.batch_group = (select batch.previous from batch), false)) as is_carried
+        max(
+            coalesce(ledger.disposition in ('flight', 'course') and ledger.batch_group = (select batch.previous from batch), false)
+        ) as is_carried
     from ledger
     left semi join asked
         on
@@ -76,8 +78,10 @@ final as (
         number,
         epoch,
         cast(named_struct(
-            'release_position', release_position, 'attempt', attempts, 'sent', {{ carried_moment('known') }}, 'is_open', false, 'is_settled', true,
-            'settled_at', {{ carried_moment('known') }}, 'is_failed', false, 'failed_at', null, 'is_dead', is_dead, 'due', null, 'final_at', null, 'ended', null,
+            'release_position', release_position, 'attempt', attempts,
+            'sent', {{ carried_moment('known') }}, 'is_open', false, 'is_settled', true,
+            'settled_at', {{ carried_moment('known') }}, 'is_failed', false, 'failed_at', null,
+            'is_dead', is_dead, 'due', null, 'final_at', null, 'ended', null,
             'waiting', array(), 'counted', counted,
             'heard', named_struct('attempts', attempts, 'is_failing', false, 'is_over', true, 'is_again', false)
         ) as {{ row_type('course') }}) as course

@@ -49,7 +49,9 @@ taking as (
         * except (ends_us),
         coalesce(
             standing is not null and kind = 'message' and is_eligible and arrival_moment >= standing.arrival_moment
-            and (standing.ready_moment is null or arrival_moment <= standing.ready_moment) and (ends_us is null or arrival_moment.us < ends_us), false
+            and (standing.ready_moment is null or arrival_moment <= standing.ready_moment)
+            and (ends_us is null or arrival_moment.us < ends_us),
+            false
         ) as takes_place
     from numbered
 
@@ -77,16 +79,24 @@ final as (
     -- One row per entry. replaced_at: when the next one took its place. baking_since_us: when the first of its number came.
     select
         * except (
-            is_accepted, ready_moment, release_moment, release_position, stand_ins, gap_seen_us, previous_accepted, standing, takes_place, newest, next_at
+            is_accepted, ready_moment, release_moment, release_position, stand_ins, gap_seen_us,
+            previous_accepted, standing, takes_place, newest, next_at
         ),
         case when takes_place then arrival_moment = newest.arrival_moment else is_accepted end as is_accepted,
-        case when not takes_place then ready_moment when arrival_moment = newest.arrival_moment then standing.ready_moment end as ready_moment,
+        case
+            when not takes_place then ready_moment
+            when arrival_moment = newest.arrival_moment then standing.ready_moment
+        end as ready_moment,
         case
             when not takes_place then release_moment
             when arrival_moment = newest.arrival_moment then standing.ready_moment
         end as release_moment,
         case when takes_place then standing.release_position else release_position end as release_position,
-        case when not takes_place then stand_ins when arrival_moment = newest.arrival_moment then standing.stand_ins else 0 end as stand_ins,
+        case
+            when not takes_place then stand_ins
+            when arrival_moment = newest.arrival_moment then standing.stand_ins
+            else 0
+        end as stand_ins,
         case when takes_place then standing.gap_seen_us else gap_seen_us end as gap_seen_us,
         case
             when newest is not null and not takes_place then struct(position, 'message' as kind, newest.body_hash)

@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
-{#- For the fold of int_resequencer__restarts_folded: what operators do with sequences or with what waits in them, and what ends a silence. -#}
+{#- Collects each sequence's operator actions and other activity for int_resequencer__restarts_folded. -#}
 with ends_and_resets as (
 
     select * from {{ ref_or_empty('int_resequencer__close_and_reset_actions') }} as close_and_reset_actions

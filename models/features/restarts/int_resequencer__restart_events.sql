@@ -1,6 +1,15 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#- What the fold of int_resequencer__restarts_folded goes over. -#}
+{%- set total %}
+    if(rules.linked_by = 'previous', null, message.sequence_total)
+{% endset %}
+{%- set judged_as %}
+    case when extras.is_candidate then 'candidate' end
+{% endset %}
+{%- set reference %}
+    coalesce(stored.state.reference, case when stored.state.arrived_us is null then stored.state.highest_received end)
+{% endset %}
 with batch as (
 
     select {{ moment_after('clock_us') }} as by_the_clock
@@ -27,8 +36,12 @@ entries as (
         end as previous,
         max(case when entries.is_orderable and entries.rejected_as is null then entries.epoch end)
             over (partition by entries.sequence_hash, entries.sequence_id) as newest_epoch,
-        max(case when entries.is_orderable and entries.rejected_as is null and entries.kind = 'state' and entries.arrival_moment is null then entries.epoch end)
-            over (partition by entries.sequence_hash, entries.sequence_id) as newest_state
+        max(
+            case
+                when entries.is_orderable and entries.rejected_as is null and entries.kind = 'state' and entries.arrival_moment is null
+                    then entries.epoch
+            end
+        ) over (partition by entries.sequence_hash, entries.sequence_id) as newest_state
     from {{ ref('int_resequencer__epochs_cleared') }} as entries
     inner join {{ ref('int_resequencer__order_groups') }} as order_groups
         on entries.order_group = order_groups.order_group and order_groups.follows
@@ -46,15 +59,21 @@ gathered as (
         collect_list(
             case
                 when kind in ('message', 'fill') and epoch is null then {{ event(
-                    'arrival_moment', 'kind', 'position', 'deadline_us', 'message.is_last', "if(rules.linked_by = 'previous', null, message.sequence_total)", 'body_hash',
-                    width='width', previous='previous', judged_as="case when extras.is_candidate then 'candidate' end"
+                    'arrival_moment', 'kind', 'position', 'deadline_us', 'message.is_last', total, 'body_hash',
+                    width='width', previous='previous', judged_as=judged_as
                 ) }}
             end
         ) as events,
-        collect_list(case when kind in ('message', 'fill') and epoch = newest_epoch then {{ as_held('', 'position', 'arrival_moment.us') }} end)
-            as held,
+        collect_list(
+            case when kind in ('message', 'fill') and epoch = newest_epoch then {{ as_held('', 'position', 'arrival_moment.us') }} end
+        ) as held,
         collect_list(case when kind = 'range' and epoch = newest_epoch then struct(skipped.range_start, skipped.range_end) end) as missing,
-        max(case when kind = 'state' and arrival_moment is null and epoch = newest_state then struct(position, extras.state, last.position as last_position) end) as stored,
+        max(
+            case
+                when kind = 'state' and arrival_moment is null and epoch = newest_state
+                    then struct(position, extras.state, last.position as last_position)
+            end
+        ) as stored,
         coalesce(max(epoch is not null), false) as has_begun
     from entries
     where is_orderable and rejected_as is null
@@ -80,7 +99,7 @@ numbered as (
 
 final as (
 
-    -- One row per sequence for which something has arrived, or was reported or asked: what has, in order, and where it stands (row comparison).
+    -- One row per sequence with new messages, outcomes or actions: its events in order, and the initial state (row comparison).
     select
         sequence_hash,
         sequence_id,
@@ -96,7 +115,7 @@ final as (
             coalesce({{ position_of('stored.state.begins_at', 'rules.step') }}, rules.start_position),
             case
                 when rules.restarts or rules.max_gap is not null
-                    then {{ capped(position_of("coalesce(stored.state.reference, case when stored.state.arrived_us is null then stored.state.highest_received end)", 'rules.step'), 'stored.last_position') }}
+                    then {{ capped(position_of(reference, 'rules.step'), 'stored.last_position') }}
                 else stored.state.newest_number
             end,
             coalesce(stored.state.closed_us, case when stored.position >= stored.last_position then stored.state.threshold_released_us end),
@@ -107,7 +126,10 @@ final as (
                 when rules.reopen_after_us is null then array()
                 else transform(filter(held, waiting -> waiting.body_hash is not null), waiting -> waiting.position)
             end,
-            case when stored.state.closed_us is null then stored.position else {{ position_of('stored.state.highest_received', 'rules.step') }} end,
+            case
+                when stored.state.closed_us is null then stored.position
+                else {{ position_of('stored.state.highest_received', 'rules.step') }}
+            end,
             missing,
             null, null, null,
             failing

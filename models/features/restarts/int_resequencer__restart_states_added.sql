@@ -16,7 +16,8 @@ spread as (
         rows_.added
     from placed
         lateral view explode(case
-            when kind = 'message' and follows and opening.opened_by in ('restart', 'behind') and start_position is null then array(kind, 'state', 'range')
+            when kind = 'message' and follows and opening.opened_by in ('restart', 'behind') and start_position is null
+                then array(kind, 'state', 'range')
             when kind = 'message' and follows and opening.opened_by in ('restart', 'behind') then array(kind, 'state')
             else array(kind)
         end) rows_ as added
@@ -26,9 +27,12 @@ spread as (
 final as (
 
     -- With start: auto what opens an epoch bakes as it comes: below the lowest number of 64 bits there is none to be passed over.
+    -- sqlfluff misjudges the indentation around call blocks.
+    -- noqa: disable=LT02
     select
         * except (
-            kind, follows, epoch_before, newest_epoch, openings, opening, original_arrival, compared_with, holds_whole, within_us, step, start_number, ends_at, added,
+            kind, follows, epoch_before, newest_epoch, openings, opening, original_arrival, compared_with,
+            holds_whole, within_us, step, start_number, ends_at, added,
             is_new, position, sequence_number, deadline_us, dedupe_id, rejected_as, skipped, message, extras
         ),
         added as kind,
@@ -53,19 +57,24 @@ final as (
         case when added = kind then message end as message,
         case
             when not coalesce(follows, false) then extras
-            when added = kind then {{ extras_with(
-                original_arrival='case when original_arrival <> arrival_moment then original_arrival end', compared_with='compared_with', ends_at='ends_at',
-                session_end_us="case when rejected_as = 'awaiting_confirmation' then arrival_moment.us + within_us end",
-                closes_at="case
+            when added = kind then {% call updated_extras() %}
+                case when original_arrival <> arrival_moment then original_arrival end as original_arrival,
+                compared_with as compared_with,
+                ends_at as ends_at,
+                case when rejected_as = 'awaiting_confirmation' then arrival_moment.us + within_us end as session_end_us,
+                case
                     when start_position is null and opening.opened_by in ('restart', 'behind') then arrival_moment
                     when kind = 'message' and not holds_whole and coalesce(deadline_us > ends_at.us, true) then ends_at
-                end"
-            ) }}
+                end as closes_at
+            {% endcall %}
             when added = 'range' then {{ row_of('extras') }}
-            when start_position is null then {{ row_of('extras', state=initial_state('null', first_number=number_at('opening.begins_at'), threshold=number_at('try_subtract(opening.begins_at, 1)'))) }}
+            when start_position is null then {{ row_of('extras', state=initial_state(
+                'null', first_number=number_at('opening.begins_at'), threshold=number_at('try_subtract(opening.begins_at, 1)')
+            )) }}
             else {{ row_of('extras', state=initial_state(number_at('opening.begins_at'))) }}
         end as extras
     from spread
+    -- noqa: enable=LT02
 
 )
 

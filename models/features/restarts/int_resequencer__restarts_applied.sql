@@ -32,13 +32,21 @@ known as (
         entries.* except (epoch, arrival_moment, position, sequence_number, deadline_us, rejected_as, is_orderable),
         order_groups.follows and entries.is_orderable as follows,
         entries.epoch as epoch_before,
-        coalesce(restarts.newest_epoch, max(entries.epoch) over (partition by entries.sequence_hash, entries.sequence_id), 1) as newest_epoch,
-        coalesce(restarts.found.openings, cast(array() as array<struct<opened_at: {{ row_type('moment') }}, begins_at: bigint, opened_by: string>>)) as openings,
+        coalesce(
+            restarts.newest_epoch, max(entries.epoch) over (partition by entries.sequence_hash, entries.sequence_id), 1
+        ) as newest_epoch,
+        coalesce(
+            restarts.found.openings,
+            cast(array() as array<struct<opened_at: {{ row_type('moment') }}, begins_at: bigint, opened_by: string>>)
+        ) as openings,
         entries.is_orderable and coalesce(placed.rejected_as, '') <> 'awaiting_confirmation' as is_orderable,
         entries.arrival_moment as original_arrival,
         coalesce(placed.moved_to, entries.arrival_moment) as arrival_moment,
         coalesce(placed.number, entries.position) as position,
-        case when placed.number is not null and order_groups.wrap_at is not null then placed.number else entries.sequence_number end as sequence_number,
+        case
+            when placed.number is not null and order_groups.wrap_at is not null then placed.number
+            else entries.sequence_number
+        end as sequence_number,
         entries.deadline_us + coalesce(placed.moved_to.us - entries.arrival_moment.us, 0) as deadline_us,
         coalesce(entries.rejected_as, placed.rejected_as) as rejected_as,
         case
@@ -56,7 +64,8 @@ known as (
     left join placed
         on
             entries.kind = 'message' and entries.epoch is null and entries.is_orderable
-            and entries.sequence_hash = placed.sequence_hash and entries.sequence_id = placed.sequence_id and entries.arrival_moment = placed.arrival_moment
+            and entries.sequence_hash = placed.sequence_hash and entries.sequence_id = placed.sequence_id
+            and entries.arrival_moment = placed.arrival_moment
 
 ),
 
@@ -83,7 +92,9 @@ final as (
         coalesce(rejected_as = 'too_far_ahead', false) as is_doubtful,
         case when epoch = newest_epoch + size(openings) then compared_with end as compared_with,
         case
-            when follows and epoch between newest_epoch and newest_epoch + size(openings) - 1 and openings[cast(epoch - newest_epoch as int)].opened_by = 'restart'
+            when
+                follows and epoch between newest_epoch and newest_epoch + size(openings) - 1
+                and openings[cast(epoch - newest_epoch as int)].opened_by = 'restart'
                 then openings[cast(epoch - newest_epoch as int)].opened_at
         end as ends_at
     from counted

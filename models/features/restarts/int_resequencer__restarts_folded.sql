@@ -1,29 +1,179 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#-
-    Which epoch each message is of, where that depends on the messages before it: senders that begin again (restart), numbers that are
-    compared with the highest of their epoch (max_gap), counters that wrap and begin again, repeats after an end (reopen_after). One after
-    the other, by a fold; after it each epoch is ordered like a sequence of its own. For each event, first the candidate, if it waits no
-    longer (resolve), and then the event itself (turn) is the subject of these phases:
-      bake, follow, expire     what had baked by then is ready, and what follows that; the epoch has ended, by its last number or by silence
-      number, measure          where a counter has got to; what the message is in its epoch, and whether it opens another
-      open                     it does, or it becomes a candidate
-      number, measure, accept  it is held in the epoch it belongs to; what an operator drops is not any more
-      follow, complete         as above; its silence is over
-    held: the messages that are not ready (with hold: all), at first those that the newest epoch carried over.
+    Finds each message's epoch where it depends on earlier messages: sender restarts (restart), numbers that jump too far (max_gap),
+    wrapping counters, and duplicates after an end (reopen_after). Later steps order each epoch like a sequence of its own.
+
+    A fold reads the events in order. A candidate is a message that may be a restart and waits for confirmation. For each event, the
+    phases run twice: for the candidate, if its wait is over (resolve), and for the event itself (turn). `state.subject` is that one.
+      bake, follow, expire     move the threshold past deadlines and consecutive numbers; end a complete or inactive epoch
+      number, measure          unwrap the counter; check the bounds, and whether the subject opens an epoch
+      open                     open the epoch, or make the subject the candidate
+      number, measure, accept  hold the subject in its epoch, or remove the messages that an operator drops
+      follow, complete         move the threshold again; end a complete epoch
+    `state.held` lists the messages that are not ready (with hold: all). It starts with those that the newest epoch carried forward.
 -#}
-{%- set fields, event_fields, nothing = row_fields().comparison, row_fields().event, 'cast(null as ' ~ row_type('event') ~ ')' %}
-{%- set phases = ['bake', 'follow', 'expire', 'number', 'measure', 'open', 'number', 'measure', 'accept', 'follow', 'complete'] %}
-{%- set compared_with = 'coalesce(state.reference, state.begins_at)' %}
-{%- set reach = 'state.subject.number + state.subject.width' %}
-{%- set active_us = "if(event.action in ('fill', 'clock'), state.last_us, greatest(state.last_us, event.arrival_moment.us))" %}
-{%- set has_lasted = "phase = 'expire' and " ~ moment_of_timer('state.last_us + rules.expire_us') ~ ' < state.subject.stands_at' %}
-{#- A message that completes its epoch ends it now, whenever the messages below it have baked. -#}
-{%- set baked_us = "case when phase = 'expire' then " ~ completes_us() ~ ' end' %}
-{%- set may_expire = 'state.ended_us is null and state.has_begun' %}
-{#- Each step of a fold copies all of its state: what is only added to it is gathered part by part. -#}
-{%- set in_parts = 'transform(sequence(0, size(events) div 128), place -> slice(events, 128 * place + 1, 128))' %}
-{%- set as_total = 'try_add(state.begins_at, state.subject.total - 1)' %}
+{%- set fields, event_fields = row_fields().comparison, row_fields().event %}
+{%- set phases %}'bake', 'follow', 'expire', 'number', 'measure', 'open', 'number', 'measure', 'accept', 'follow', 'complete'{% endset %}
+{%- set no_event %}cast(null as {{ row_type('event') }}){% endset %}
+
+{#- Timers. -#}
+{%- set active_us %}if(event.action in ('fill', 'clock'), state.last_us, greatest(state.last_us, event.arrival_moment.us)){% endset %}
+{%- set is_idle %}phase = 'expire' and {{ moment_of_timer('state.last_us + rules.expire_us') }} < state.subject.stands_at{% endset %}
+{%- set may_expire %}state.ended_us is null and state.has_begun{% endset %}
+{#- When deadlines alone make the last number ready: the earliest deadline in its island. Null if never, or if it is ready already. -#}
+{%- set completes_us %}
+    case when state.ended_us is null and state.last_position is not null then aggregate(
+        reverse(array_sort(state.held)),
+        struct(state.last_position as needed, cast(null as bigint) as lowest),
+        (way, one) -> if(
+            one.position >= way.needed,
+            struct(least(way.needed, one.follows_from - 1) as needed, least(way.lowest, one.first) as lowest),
+            way
+        ),
+        way -> array_min(transform(filter(state.held, waiting -> waiting.first >= way.lowest), waiting -> waiting.deadline_us))
+    ) end
+{% endset %}
+
+{#- Phase resolve. The candidate moves to just before the timer or the event that ends its wait. In a moment, null sorts first. -#}
+{%- set candidate_resolved %}
+    case
+        when state.stops_us <= event.arrival_moment.us then named_struct(
+            'us', state.stops_us, 'ingest', -9223372036854775808, 'arrived_us', -9223372036854775808, 'intake', -9223372036854775808,
+            'place', cast(null as bigint)
+        )
+        else {{ updated('event.arrival_moment', row_fields().moment, 'event.arrival_moment.place - 1 as place') }}
+    end as stands_at,
+    case
+        when coalesce(state.stops_us <= event.arrival_moment.us, false) or event.action <> 'message' then 'refuted'
+        when rules.linked_by = 'previous' then if(event.previous = state.candidate.position, 'opens', 'refuted')
+        when event.position = coalesce(
+            rules.wrap_to + pmod(state.candidate.position + state.candidate.width + 1 - rules.wrap_to, rules.wrap_at - rules.wrap_to),
+            try_add(state.candidate.position + state.candidate.width, 1)
+        ) then 'opens'
+        else 'refuted'
+    end as judged_as,
+    state.candidate.deadline_us + least(state.stops_us, event.arrival_moment.us) - state.candidate.arrival_moment.us as deadline_us
+{% endset %}
+
+{#- Phase turn. The message that confirmed a restart cannot open another epoch. -#}
+{%- set event_judged %}
+    case
+        when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind')
+            then 'confirmed'
+        else event.judged_as
+    end as judged_as
+{% endset %}
+
+{#- Phase number. -#}
+{%- set compared_with %}coalesce(state.reference, state.begins_at){% endset %}
+{%- set subject_numbered %}
+    case
+        when state.subject.action = 'message' then {{ extended_number('state.subject.position', compared_with) }}
+        else state.subject.position
+    end as number
+{% endset %}
+
+{#- Phase measure. A message opens no epoch if it is above the last number that it announces, or if it announces two. -#}
+{%- set span_end %}state.subject.number + state.subject.width{% endset %}
+{%- set last_by_total %}try_add(state.begins_at, state.subject.total - 1){% endset %}
+{%- set is_too_far = is_beyond('state.subject.number', compared_with, 'rules.max_gap') %}
+{%- set wrap_size %}(rules.wrap_at - rules.wrap_to){% endset %}
+{%- set restart_kind %}case when state.threshold >= state.last_position then 'behind' else 'restart' end{% endset %}
+{%- set may_restart %}
+    state.subject.judged_as is null and rules.restarts
+    and (rules.start_position is null or coalesce(if(
+        state.subject.is_last,
+        try_add(state.subject.position, state.subject.total - 1) = state.subject.position + state.subject.width,
+        try_add(state.subject.position, state.subject.total - 1) >= state.subject.position + state.subject.width
+    ), true))
+{% endset %}
+{%- set subject_measured %}
+    coalesce(case when state.subject.is_last then {{ span_end }} end, {{ last_by_total }}) as announced,
+    coalesce(
+        {{ span_end }} < state.begins_at
+        or {{ span_end }} > state.last_position
+        or (state.subject.is_last and {{ last_by_total }} <> {{ span_end }})
+        or if(state.subject.is_last, {{ span_end }}, {{ last_by_total }}) <> state.last_position,
+        false
+    ) or {{ is_too_far }} as is_refused,
+    {{ is_too_far }} as is_too_far,
+    -- How the subject opens an epoch: reset, restart, behind (a restart after a complete epoch), reopen, candidate, or null.
+    case
+        when state.subject.action = 'reset' then case when state.has_begun then 'reset' end
+        when state.subject.action <> 'message' or state.subject.judged_as = 'confirmed' then null
+        -- The candidate of an earlier run stays one, whatever was dropped or filled since.
+        when state.subject.judged_as = 'candidate' then 'candidate'
+        when state.subject.judged_as = 'opens' then {{ restart_kind }}
+        -- Inactivity, or a held number with another body, is a restart at once.
+        when
+            {{ may_restart }}
+            and (
+                coalesce(state.subject.stands_at.us >= state.arrived_us + rules.silence_us, false)
+                or (rules.begins_by_repeat and exists(
+                    state.held,
+                    waiting -> waiting.position = state.subject.number and waiting.body_hash <> state.subject.body_hash
+                    and case when rules.holds_whole then state.ended_us is null else coalesce(waiting.position > state.threshold, true) end
+                ))
+            )
+            then {{ restart_kind }}
+        -- A jump needs confirmation.
+        when
+            {{ may_restart }}
+            and case
+                when rules.wrap_at is null
+                    then
+                        {{ is_beyond('state.subject.number', compared_with, 'rules.forward') }}
+                        or {{ is_beyond(compared_with, 'state.subject.number', 'rules.backward') }}
+                else coalesce(
+                    pmod(state.subject.position - {{ compared_with }}, {{ wrap_size }}) > rules.forward
+                    and {{ wrap_size }} - pmod(state.subject.position - {{ compared_with }}, {{ wrap_size }}) > rules.backward,
+                    false
+                )
+            end
+            then 'candidate'
+        when not rules.reopens or state.ended_us is null then null
+        -- Within reopen_after, a number that the ended epoch has received is a duplicate.
+        when
+            state.subject.stands_at.us < state.ended_us + rules.reopen_after_us
+            and (state.last_position is null or state.subject.number <= greatest(state.last_position, state.threshold))
+            and (
+                array_contains(state.came, state.subject.number)
+                or exists(state.held, waiting -> waiting.body_hash is not null and waiting.position = state.subject.number)
+                or (
+                    state.subject.number <= state.came_up_to and coalesce(state.subject.number >= state.begins_at, true)
+                    and not exists(state.missing, gap -> state.subject.number between gap.range_start and gap.range_end)
+                )
+            )
+            then null
+        else transform(array({{ extended_number('state.subject.position', 'rules.start_position') }}), number -> case
+            when
+                number + state.subject.width < rules.start_position
+                or number + state.subject.width > try_add(rules.start_position, state.subject.total - 1)
+                or (state.subject.is_last and number + state.subject.width <> try_add(rules.start_position, state.subject.total - 1))
+                or {{ is_beyond('number', 'rules.start_position', 'rules.max_gap') }}
+                then null
+            else 'reopen'
+        end)[0]
+    end as opens
+{% endset %}
+
+{#- Phase accept. An epoch that has ended accepts nothing. -#}
+{%- set last_known %}
+    coalesce(state.last_position, case when state.ended_us is null and not state.subject.is_refused then state.subject.announced end)
+{% endset %}
+{%- set is_accepted %}
+    state.ended_us is null and not state.subject.is_refused
+    and coalesce({{ span_end }} <= coalesce(state.last_position, state.subject.announced), true)
+{% endset %}
+{%- set highest_accepted %}
+    greatest(state.reference, case when {{ is_accepted }} and coalesce(state.subject.judged_as, '') <> 'refuted' then {{ span_end }} end)
+{% endset %}
+{%- set is_dropped %}
+    waiting.position between state.subject.position and state.subject.to_position
+    and waiting.body_hash is not null and coalesce(waiting.position > state.threshold, true)
+{% endset %}
+{%- set not_dropped %}filter(state.held, waiting -> not ({{ is_dropped }})){% endset %}
 -- computed once
 with comparing as (
 
@@ -33,74 +183,212 @@ with comparing as (
 
 final as (
 
-    -- One row per such sequence: its newest epoch, the moments at which others open, what is to be said of single messages, its highest.
+    -- One row per sequence: its newest epoch, the openings of later epochs, findings about single messages, and its highest number.
+    -- sqlfluff misjudges the indentation around call blocks.
+    -- noqa: disable=LT02
     select
         sequence_hash,
         sequence_id,
         newest_epoch,
         aggregate(
-            {{ in_parts }},
+            -- Each step copies the whole state, and `placed` only grows. So it is collected in parts of 128 events.
+            transform(sequence(0, size(events) div 128), place -> slice(events, 128 * place + 1, 128)),
             before,
             (before_part, part) -> aggregate(
                 part,
-                {{ row_with('before_part', fields, placed='cast(array() as ' ~ fields.placed ~ ')') }},
+                {% call updated('before_part', fields) %} cast(array() as {{ fields.placed }}) as placed {% endcall %},
                 (before_event, event) -> aggregate(
-                    array{{ sql_texts(['resolve'] + phases + ['turn'] + phases + ['end']) }},
+                    array('resolve', {{ phases }}, 'turn', {{ phases }}, 'end'),
                     before_event,
                     (state, phase) -> case
-                        when phase = 'resolve' and state.candidate is not null
-                            and (coalesce(state.stops_us <= event.arrival_moment.us, false) or event.action in ('message', 'terminate', 'close', 'reset'))
-                            then {{ row_with('state', fields, candidate=nothing, subject=candidate_as_subject(event_fields)) }}
-                        when phase = 'turn' then {{ row_with('state', fields, subject=row_with('event', event_fields, judged_as="case when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind') then 'confirmed' else event.judged_as end")) }}
-                        when phase = 'end' then {{ row_with('state', fields, subject=nothing, last_us=active_us,
-                            arrived_us="case when event.action = 'message' or (event.action = 'reset' and state.has_begun) then greatest(state.arrived_us, event.arrival_moment.us) else state.arrived_us end",
-                            stops_us='case when state.candidate is not null then least(
-                                state.candidate.arrival_moment.us + rules.within_us, ' ~ completes_us() ~ ', case when ' ~ may_expire ~ ' then ' ~ expires_us(active_us) ~ ' end
-                            ) end'
-                        ) }}
+                        when
+                            phase = 'resolve' and state.candidate is not null
+                            and (
+                                coalesce(state.stops_us <= event.arrival_moment.us, false)
+                                or event.action in ('message', 'terminate', 'close', 'reset')
+                            )
+                            then {% call updated('state', fields) %}
+                                {{ no_event }} as candidate,
+                                {{ updated('state.candidate', event_fields, candidate_resolved) }} as subject
+                            {% endcall %}
+                        when phase = 'turn' then {% call updated('state', fields) %}
+                            {{ updated('event', event_fields, event_judged) }} as subject
+                        {% endcall %}
+                        when phase = 'end' then {% call updated('state', fields) %}
+                            {{ no_event }} as subject,
+                            {{ active_us }} as last_us,
+                            case
+                                when event.action = 'message' or (event.action = 'reset' and state.has_begun)
+                                    then greatest(state.arrived_us, event.arrival_moment.us)
+                                else state.arrived_us
+                            end as arrived_us,
+                            case when state.candidate is not null then least(
+                                state.candidate.arrival_moment.us + rules.within_us,
+                                {{ completes_us }},
+                                case when {{ may_expire }} then {{ expires_us(active_us) }} end
+                            ) end as stops_us
+                        {% endcall %}
                         when state.subject is null then state
-                        when phase = 'bake' then {{ row_with('state', fields, threshold=with_value(
-                            'up_to', 'array_max(filter(state.held, waiting -> ' ~ moment_of_timer('waiting.deadline_us') ~ ' < state.subject.stands_at).first)',
-                            'greatest(state.threshold, array_max(filter(state.held, waiting -> waiting.first <= up_to).position))'
-                        )) }}
-                        when phase = 'follow' then {{ row_with('state', fields, threshold="aggregate(
-                            array_sort(transform(state.held, waiting -> struct(waiting.follows_from, waiting.position))), state.threshold,
-                            (threshold, one) -> if(one.follows_from is null or one.follows_from <= if(threshold is null, state.begins_at, try_add(threshold, 1)), greatest(threshold, one.position), threshold)
-                        )") }}
-                        when phase in ('expire', 'complete') then {{ row_with('state', fields, last_us='if(' ~ has_lasted ~ ', null, state.last_us)', ended_us='coalesce(state.ended_us, least(
-                            case when state.threshold >= state.last_position then least(' ~ baked_us ~ ', state.subject.stands_at.us) end,
-                            case when ' ~ has_lasted ~ ' and ' ~ may_expire ~ ' then ' ~ expires_us('state.last_us') ~ ' end
-                        ))') }}
-                        when phase = 'number' then {{ row_with('state', fields, subject=row_with('state.subject', event_fields,
-                            number="case when state.subject.action = 'message' then " ~ extended_number('state.subject.position', compared_with) ~ ' else state.subject.position end')) }}
-                        when phase = 'measure' then {{ row_with('state', fields, subject=row_with('state.subject', event_fields,
-                            announced='coalesce(case when state.subject.is_last then ' ~ reach ~ ' end, ' ~ as_total ~ ')',
-                            is_refused='coalesce(' ~ reach ~ ' < state.begins_at or ' ~ reach ~ ' > state.last_position or (state.subject.is_last and ' ~ as_total ~ ' <> ' ~ reach ~ ')
-                                or if(state.subject.is_last, ' ~ reach ~ ', ' ~ as_total ~ ') <> state.last_position, false) or ' ~ is_beyond('state.subject.number', compared_with, 'rules.max_gap'),
-                            is_too_far=is_beyond('state.subject.number', compared_with, 'rules.max_gap'),
-                            opens=opened_by()
-                        )) }}
-                        when phase = 'open' and state.subject.action in ('terminate', 'close') then {{ row_with('state', fields,
-                            ended_us='coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end)', failing='slice(state.failing, 1, 0)') }}
-                        when phase = 'open' and state.subject.opens = 'candidate' then {{ row_with('state', fields, candidate='state.subject', subject=nothing) }}
-                        when phase = 'open' and state.subject.opens is not null then {{ begun_epoch(fields, event_fields) }}
-                        when phase = 'accept' and state.subject.action = 'drop' and state.ended_us is null then {{ without_the_dropped(fields) }}
-                        when phase = 'accept' and state.subject.action in ('failing', 'settled') then {{ row_with('state', fields, failing="if(
-                            event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
-                            array_union(state.failing, array(event.of_message)), array_remove(state.failing, event.of_message)
-                        )") }}
-                        when phase = 'accept' and state.subject.action in ('message', 'fill') then {{ accepted(fields) }}
+                        when phase = 'bake' then {% call updated('state', fields) %}
+                            transform(
+                                array(array_max(
+                                    filter(
+                                        state.held, waiting -> {{ moment_of_timer('waiting.deadline_us') }} < state.subject.stands_at
+                                    ).first
+                                )),
+                                up_to -> greatest(
+                                    state.threshold, array_max(filter(state.held, waiting -> waiting.first <= up_to).position)
+                                )
+                            )[0] as threshold
+                        {% endcall %}
+                        when phase = 'follow' then {% call updated('state', fields) %}
+                            aggregate(
+                                array_sort(transform(state.held, waiting -> struct(waiting.follows_from, waiting.position))),
+                                state.threshold,
+                                (threshold, one) -> if(
+                                    one.follows_from is null
+                                    or one.follows_from <= if(threshold is null, state.begins_at, try_add(threshold, 1)),
+                                    greatest(threshold, one.position),
+                                    threshold
+                                )
+                            ) as threshold
+                        {% endcall %}
+                        when phase in ('expire', 'complete') then {% call updated('state', fields) %}
+                            if({{ is_idle }}, null, state.last_us) as last_us,
+                            coalesce(state.ended_us, least(
+                                -- A message that completes its epoch ends it now, whatever the deadlines of lower numbers.
+                                case
+                                    when state.threshold >= state.last_position
+                                        then least(case when phase = 'expire' then {{ completes_us }} end, state.subject.stands_at.us)
+                                end,
+                                case when {{ is_idle }} and {{ may_expire }} then {{ expires_us('state.last_us') }} end
+                            )) as ended_us
+                        {% endcall %}
+                        when phase = 'number' then {% call updated('state', fields) %}
+                            {{ updated('state.subject', event_fields, subject_numbered) }} as subject
+                        {% endcall %}
+                        when phase = 'measure' then {% call updated('state', fields) %}
+                            {{ updated('state.subject', event_fields, subject_measured) }} as subject
+                        {% endcall %}
+                        when phase = 'open' and state.subject.action in ('terminate', 'close') then {% call updated('state', fields) %}
+                            coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end) as ended_us,
+                            slice(state.failing, 1, 0) as failing
+                        {% endcall %}
+                        when phase = 'open' and state.subject.opens = 'candidate' then {% call updated('state', fields) %}
+                            state.subject as candidate,
+                            {{ no_event }} as subject
+                        {% endcall %}
+                        when phase = 'open' and state.subject.opens is not null then {% call updated('state', fields) %}
+                            array_append(state.openings, struct(
+                                state.subject.stands_at as opened_at,
+                                case
+                                    when state.subject.opens = 'reopen' then rules.start_position
+                                    else state.subject.position
+                                end as begins_at,
+                                state.subject.opens as opened_by
+                            )) as openings,
+                            -- With start: auto, a restart skips all numbers below its own.
+                            case
+                                when rules.start_position is null and state.subject.opens in ('restart', 'behind')
+                                    then try_subtract(state.subject.position, 1)
+                            end as threshold,
+                            case
+                                when state.subject.opens = 'reopen' then rules.start_position
+                                when rules.start_position is not null or state.subject.opens = 'reset' then state.subject.position
+                            end as begins_at,
+                            cast(null as bigint) as last_position,
+                            slice(state.held, 1, 0) as held,
+                            cast(null as bigint) as reference,
+                            cast(null as bigint) as ended_us,
+                            state.subject.stands_at.us as last_us,
+                            slice(state.came, 1, 0) as came,
+                            cast(null as bigint) as came_up_to,
+                            slice(state.missing, 1, 0) as missing,
+                            if(state.subject.opens = 'reset', slice(state.failing, 1, 0), state.failing) as failing,
+                            {{ updated('state.subject', event_fields, "'confirmed' as judged_as") }} as subject
+                        {% endcall %}
+                        when phase = 'accept' and state.subject.action = 'drop' and state.ended_us is null
+                            then {% call updated('state', fields) %}
+                                {{ not_dropped }} as held,
+                                filter(
+                                    state.came, number -> not exists(state.held, waiting -> waiting.position = number and {{ is_dropped }})
+                                ) as came,
+                                -- If the highest number is dropped, the next lower one that is held or ready becomes the reference.
+                                -- A counter that only wraps keeps its newest number.
+                                case
+                                    when
+                                        (rules.backward is not null or rules.wrap_at is null)
+                                        and exists(state.held, waiting -> waiting.position = state.reference and {{ is_dropped }})
+                                        then greatest(
+                                            state.threshold,
+                                            array_max(filter({{ not_dropped }}.position, position -> position <= state.reference))
+                                        )
+                                    else state.reference
+                                end as reference
+                            {% endcall %}
+                        when phase = 'accept' and state.subject.action in ('failing', 'settled') then {% call updated('state', fields) %}
+                            if(
+                                event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
+                                array_union(state.failing, array(event.of_message)),
+                                array_remove(state.failing, event.of_message)
+                            ) as failing
+                        {% endcall %}
+                        when phase = 'accept' and state.subject.action in ('message', 'fill') then {% call updated('state', fields) %}
+                            state.has_begun or state.subject.action = 'message' as has_begun,
+                            {{ last_known }} as last_position,
+                            -- Later numbers are compared with this one.
+                            case
+                                when rules.backward is not null or rules.wrap_at is null then {{ capped(highest_accepted, last_known) }}
+                                else state.subject.number
+                            end as reference,
+                            filter(
+                                case
+                                    when
+                                        {{ is_accepted }} and coalesce({{ span_end }} > state.threshold, true)
+                                        and not exists(
+                                            state.held,
+                                            waiting -> waiting.first = state.subject.number and waiting.position = {{ span_end }}
+                                            and waiting.body_hash is not null
+                                        )
+                                        then array_append(
+                                            state.held,
+                                            {{ as_held('state.subject.', 'state.subject.number', 'state.subject.stands_at.us') }}
+                                        )
+                                    else state.held
+                                end,
+                                waiting -> (rules.holds_whole or coalesce(waiting.position > state.threshold, true))
+                                and coalesce(waiting.position <= {{ last_known }}, true)
+                            ) as held,
+                            case
+                                when rules.reopen_after_us is not null and state.subject.action = 'message' and {{ is_accepted }}
+                                    then array_append(state.came, state.subject.number)
+                                else state.came
+                            end as came,
+                            case
+                                when
+                                    state.subject.action = 'message'
+                                    and (rules.wrap_at is not null or state.subject.is_too_far or state.subject.judged_as is not null)
+                                    then array_append(state.placed, struct(
+                                        state.subject.arrival_moment as arrival_moment,
+                                        state.subject.stands_at as moved_to,
+                                        state.subject.number as number,
+                                        case when state.subject.is_too_far then 'too_far_ahead' end as rejected_as
+                                    ))
+                                else state.placed
+                            end as placed
+                        {% endcall %}
                         else state
                     end
                 ),
-                after -> {{ row_with('after', fields, placed='concat(before_part.placed, after.placed)') }}
+                after -> {% call updated('after', fields) %} concat(before_part.placed, after.placed) as placed {% endcall %}
             ),
             after -> struct(
                 after.openings,
                 case
                     when after.candidate is null then after.placed
                     else array_append(after.placed, struct(
-                        after.candidate.arrival_moment as arrival_moment, after.candidate.arrival_moment as moved_to, after.candidate.position as number,
+                        after.candidate.arrival_moment as arrival_moment, after.candidate.arrival_moment as moved_to,
+                        after.candidate.position as number,
                         'awaiting_confirmation' as rejected_as
                     ))
                 end as placed,
@@ -108,6 +396,7 @@ final as (
             )
         ) as found
     from comparing
+    -- noqa: enable=LT02
 
 )
 

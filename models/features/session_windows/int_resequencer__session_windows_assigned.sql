@@ -30,7 +30,9 @@ active as (
         order_groups.is_tumbling,
         tumbling.session_starts,
         admitted.kind in ('message', 'left') and admitted.is_orderable and admitted.rejected_as is distinct from 'duplicate' as in_session,
-        case when in_session then coalesce(admitted.extras.session_end_us - order_groups.session_us, admitted.arrival_moment.us) end as active_us
+        case
+            when in_session then coalesce(admitted.extras.session_end_us - order_groups.session_us, admitted.arrival_moment.us)
+        end as active_us
     from admitted
     left join order_groups on admitted.order_group = order_groups.order_group
     left join tumbling on admitted.sequence_hash = tumbling.sequence_hash and admitted.sequence_id = tumbling.sequence_id

@@ -37,7 +37,11 @@ ranked as (
         *,
         case
             when last_value is not null
-                then coalesce(max(case when key_value < last_value then key_rank + 1 when key_value = last_value then key_rank end) over whole_sequence, 1)
+                then coalesce(
+                    max(case when key_value < last_value then key_rank + 1 when key_value = last_value then key_rank end)
+                        over whole_sequence,
+                    1
+                )
         end as last_rank
     from valued
     window

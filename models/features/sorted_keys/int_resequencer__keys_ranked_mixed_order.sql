@@ -16,7 +16,8 @@ order_groups as (
 
 valued as (
 
-    -- One row per entry, with the rank of its key where the first part counts up. Ranks are even: a last key that nobody has stands between two.
+    -- One row per entry, with the rank of its key when the first part ascends. Ranks are even, so that a last key that no entry has fits
+    -- between two.
     select
         entries.*,
         order_groups.is_descending,

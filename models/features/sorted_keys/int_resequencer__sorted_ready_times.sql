@@ -66,7 +66,9 @@ claimed as (
     -- A claim takes what is held with its key or a lower one. A timer due at that very moment comes first.
     select
         *,
-        coalesce(is_accepted and claimed_at > arrival_moment and (ready_moment is null or claimed_at.us < ready_moment.us), false) as is_claimed
+        coalesce(
+            is_accepted and claimed_at > arrival_moment and (ready_moment is null or claimed_at.us < ready_moment.us), false
+        ) as is_claimed
     from timed
 
 ),

@@ -28,10 +28,15 @@ neighbours as (
     select
         timely.*,
         order_groups.max_stand_ins,
-        max(case when timely.kind = 'state' then {{ suspension_of('timely.extras.state', 'order_groups') }} end) over whole_sequence as suspended_before,
+        max(case when timely.kind = 'state' then {{ suspension_of('timely.extras.state', 'order_groups') }} end)
+            over whole_sequence as suspended_before,
         coalesce(
-            last(case when timely.is_accepted or timely.extras.ready_moment is not null then timely.position end) ignore nulls over before_this + 1,
-            max(case when timely.kind = 'state' then {{ position_of('timely.extras.state.left_threshold', 'order_groups.step') }} end) over whole_sequence + 1,
+            last(
+                case when timely.is_accepted or timely.extras.ready_moment is not null then timely.position end
+            ) ignore nulls over before_this + 1,
+            max(
+                case when timely.kind = 'state' then {{ position_of('timely.extras.state.left_threshold', 'order_groups.step') }} end
+            ) over whole_sequence + 1,
             timely.start_position
         ) as gap_start
     from timely
@@ -54,7 +59,8 @@ gaps as (
     select
         *,
         case
-            when (is_accepted or extras.ready_moment is not null) and max_stand_ins is not null then cast(position as decimal(20, 0)) - gap_start
+            when (is_accepted or extras.ready_moment is not null) and max_stand_ins is not null
+                then cast(position as decimal(20, 0)) - gap_start
         end as gap_width
     from neighbours
 
@@ -87,7 +93,11 @@ final as (
         -- What goes on from below the gap is free.
         case when not coalesce(position >= coalesce(suspended_before, suspends).from_position, false) then gap_deadline end as gap_deadline,
         coalesce(suspended_before, suspends) as suspension,
-        case when kind = 'message' and gap_width between 1 and max_stand_ins and not coalesce(position >= suspends.from_position, false) then cast(gap_width as bigint) else 0 end as stand_ins,
+        case
+            when kind = 'message' and gap_width between 1 and max_stand_ins and not coalesce(position >= suspends.from_position, false)
+                then cast(gap_width as bigint)
+            else 0
+        end as stand_ins,
         places + stand_ins as places
     from suspending
 

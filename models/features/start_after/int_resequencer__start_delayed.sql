@@ -1,8 +1,8 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('start_after')) }}
 
 {#-
-    Sequences that begin with the smallest number that has come some time after the first arrival (start_after). Until then nothing bakes; at that
-    moment that number has baked, and so has what would have until then. The rest is as with any bake time.
+    With start_after, a sequence starts at the lowest number received within that duration of its first arrival. That number's
+    deadline is the end of the duration, and earlier deadlines are postponed until then. The usual bake time rules apply afterwards.
 -#}
 with admitted as (
 
@@ -45,7 +45,8 @@ timed as (
     -- With when its sequence begins, and by which arrival.
     select
         * except (starts_us),
-        min(case when waits_for_start and starts_us is not null then struct(starts_us as us, arrival_moment) end) over whole_sequence as starts
+        min(case when waits_for_start and starts_us is not null then struct(starts_us as us, arrival_moment) end)
+            over whole_sequence as starts
     from waiting
     window
         whole_sequence as (
@@ -60,7 +61,8 @@ numbered as (
     -- With the smallest number that has come by then. Without a time to wait (0s) that is the first one.
     select
         *,
-        min(case when waits_for_start and (arrival_moment.us < starts.us or arrival_moment = starts.arrival_moment) then position end) over whole_sequence as begins_at
+        min(case when waits_for_start and (arrival_moment.us < starts.us or arrival_moment = starts.arrival_moment) then position end)
+            over whole_sequence as begins_at
     from timed
     window
         whole_sequence as (
@@ -89,7 +91,9 @@ final as (
     -- has begun the sequence, none is missing.
     select
         * except (deadline_us, reveals_gaps, waits_for_start, starts, begins_at),
-        case when not waits_for_start or last is null or position <= last.position or deadline_us <= last.known_at.us then deadline_us end as deadline_us,
+        case
+            when not waits_for_start or last is null or position <= last.position or deadline_us <= last.known_at.us then deadline_us
+        end as deadline_us,
         reveals_gaps and not coalesce(waits_for_start and starts.us > (select batch.clock_us from batch), false) as reveals_gaps
     from baking
 
