@@ -23,6 +23,7 @@ EVERY_MODEL: dict[str, Any] = {
     "resequencer__subscriptions": [{"name": "everything", "match": "all"}],
     "resequencer__deliveries": _SAMPLE,
     "resequencer__actions": _SAMPLE,
+    "resequencer__all_features": True,
     "resequencer__advice": True,
     "resequencer__python_models": True,
     "resequencer__throughput": {"service_time": "100ms", "wait": "1s"},
@@ -52,15 +53,15 @@ INTRODUCTION_ENDS = "\n## Run it"
 STEP = "step"
 """The tag that the page gives to models that are steps on the way to those for everybody."""
 
-WAY = "way"
-"""The tag that it gives to `ON_THE_WAY`: with every step the lineage is too long to be read."""
+PLAIN_PATH = "plain_path"
+"""The tag of the models in the default lineage graph: those of models/ordering, and `AROUND_ORDERING`."""
 
-ON_THE_WAY = (
-    *(f"int_resequencer__{step}" for step in ("routed", "entries", "admitted", "timely", "ready_contiguous")),
-    *("int_resequencer__verdicts", "resequencer__ledger"),
+AROUND_ORDERING = (
+    "resequencer__arrivals",
+    "int_resequencer__routed",
+    "resequencer__ledger",
     *(f"resequencer__{outlet}" for outlet in ("released", "bypass", "failure", "nohit", "pending")),
 )
-"""The models that decide about a numbered message, whatever its ruleset says (docs/why.md)."""
 
 _BEGINS_WITHOUT = '/^(int|stg|py)_/.test({name})?"":"tag:' + STEP + '"'
 
@@ -71,18 +72,41 @@ CHANGES = {
     "{resource_types:l.selection.clean.resource_types});e?",
     # Nor steps, but where the lineage is a step's own: the whole is then a picture that can be read.
     't.include="+"+e+"+",t.exclude="")': f't.include="+"+e+"+",t.exclude={_BEGINS_WITHOUT.format(name="e")})',
-    't.include="",t.exclude="")': f't.include="",t.exclude="tag:{STEP}")',
     "i=r.assign({},t,o);n.selection.clean": "i=r.assign({},t,o,"
-    f"{{exclude:{_BEGINS_WITHOUT.format(name='e&&e.name')}}});n.selection.clean",
-    # What leads to a model through others that are left out is drawn all the same, as a broken line.
+    f"{{exclude:!e||{_BEGINS_WITHOUT.format(name='e.name')}}});n.selection.clean",
+    # The first page's button draws the plain path, in the models' own colours.
+    '?"+"+e.name:""}': f'?"+"+e.name:"tag:{PLAIN_PATH}"}}',
+    't.include="",t.exclude="");var n=f(t,"horizontal",!0);return A.graph.layout=d.left_right': (
+        f't.include="tag:{PLAIN_PATH}",t.exclude="");var n=f(t,A.classesOf(t),!!e);'
+        "return A.graph.layout=A.layoutOf(t)"
+    ),
+    'f(e,"horizontal",!1);return A.graph.layout=d.left_right': (
+        "f(e,A.classesOf(e),!1);return A.graph.layout=A.layoutOf(e)"
+    ),
+    # That chain is too long to be read from left to right, so it runs downwards.
+    "A.hideGraph=function": f"A.isPlain=s=>s.include==='tag:{PLAIN_PATH}',"
+    "A.classesOf=s=>A.isPlain(s)?'down':'horizontal',"
+    "A.layoutOf=s=>A.isPlain(s)?{name:'dagre',rankDir:'TB',rankSep:50,nodeSep:30}:d.left_right,"
+    "A.hideGraph=function",
+    '"node.horizontal"': '"node.horizontal,node.down"',
+    '"edge.horizontal"': '"edge.horizontal,edge.down"',
+    # A dashed line stands for hidden models. It is left out if other lines already connect its ends.
     "r.flatten(r.each(e,(function(t){var n=A.graph.pristine.edges[t];r.each(n,(function(t){"
-    "r.includes(e,t.data.target)&&r.includes(e,t.data.source)&&i.push(t)}))})));": "var shown=new Set(e);"
-    "r.each(e,(function(t){var seen=new Set,edges=A.graph.pristine.edges,next=(edges[t]||[]).slice();"
-    "for(var k=0;k<next.length;k++){var from=next[k].data.source;if(seen.has(from))continue;seen.add(from);"
-    "if(shown.has(from))i.push(next[k].data.target===t?next[k]:{group:'edges',data:"
-    "{source:from,target:t,unique_id:from+'|'+t,through:1}});"
-    "else if(n==='horizontal')(edges[from]||[]).forEach((function(one){next.push(one)}))}}));",
+    "r.includes(e,t.data.target)&&r.includes(e,t.data.source)&&i.push(t)}))})));": """
+        var shown = new Set(e), into = id => A.graph.pristine.edges[id] || [];
+        var above = r.memoize(id => r.uniq(into(id).flatMap(({data: d}) => [d.source, ...above(d.source)])));
+        for (let target of e) {
+            let direct = into(target).filter(edge => shown.has(edge.data.source));
+            let all = n === 'vertical' ? [] : above(target).filter(id => shown.has(id));
+            let joined = new Set([...all.flatMap(id => above(id)), ...direct.map(edge => edge.data.source)]);
+            i.push(...direct, ...all.filter(id => !joined.has(id)).map(source => (
+                {group: 'edges', data: {source, target, unique_id: source + '|' + target, through: 1}}
+            )));
+        }
+    """,
     '{selector:"edge[selected=1]"': '{selector:"edge[through=1]",style:{"line-style":"dashed"}},'
+    '{selector:"edge.down",style:{"curve-style":"bezier","source-endpoint":"180deg",'
+    '"target-endpoint":"0deg","target-distance-from-node":"2px"}},'
     '{selector:"edge[selected=1]"',
     # How far one can zoom out: until all models are in the picture. Less room between them: larger labels.
     "minZoom:.05}": "minZoom:.01}",
@@ -165,7 +189,7 @@ def prepare(manifest: dict[str, Any], introduction: str) -> None:
     The first page is the project's own. (In the project the block is not called `__overview__`: it would then
     be the first page of every project that installs this one, too.) Of compiled queries each model shows its
     own alone, which makes the page a quarter as large. Types are those of the YAML files. Steps have the tag
-    `STEP`, the main ones also `WAY`.
+    `STEP`. The models of the default lineage graph have the tag `PLAIN_PATH`.
 
     Args:
         manifest: as dbt writes it; it is changed.
@@ -179,8 +203,10 @@ def prepare(manifest: dict[str, Any], introduction: str) -> None:
         node["extra_ctes"] = []
         if node["resource_type"] == "model" and not node["name"].startswith("resequencer__"):
             node["tags"] = [*node["tags"], STEP]
-        if node["name"] in ON_THE_WAY:
-            node["tags"] = [*node["tags"], WAY]
+        if node["resource_type"] == "model" and (
+            node["fqn"][1] == "ordering" or node["name"] in AROUND_ORDERING
+        ):
+            node["tags"] = [*node["tags"], PLAIN_PATH]
         for column in node["columns"].values():
             column["type"] = column["data_type"]
     package = manifest["metadata"]["project_name"]

@@ -17,7 +17,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
-from resequencer.docs_job import INTRODUCTION_ENDS, ON_THE_WAY, STEP, WAY, main
+from resequencer.docs_job import INTRODUCTION_ENDS, PLAIN_PATH, STEP, main
 from resequencer.environment import BROWSER_VARIABLE, browser_command
 
 PROJECT = Path(__file__).parents[2]
@@ -133,6 +133,8 @@ def page(site: Path, requested: list[str]) -> Iterator[Page]:
     with sync_playwright() as playwright:
         running = playwright.chromium.launch(executable_path=browser, args=list(BROWSER_ARGUMENTS))
         opened = running.new_page(viewport={"width": 1600, "height": 1000})
+        # The layout of all models is slow on a busy machine.
+        opened.set_default_timeout(120_000)
         opened.on("pageerror", lambda error: errors.append(str(error)))
         opened.on("request", lambda request: requested.append(request.url))
         opened.goto(site.as_uri())
@@ -165,9 +167,11 @@ def open_model(page: Page) -> None:
     expect(page.locator("h1").filter(visible=True)).to_contain_text(MODEL)
 
 
-def open_graph(page: Page, site: Path, selected: str) -> list[tuple[str, str, str | None]]:
+def open_graph(
+    page: Page, site: Path, selected: str, excluded: str = ""
+) -> list[tuple[str, str, str | None]]:
     """Draw the lineage of a selection, over the page; return label, kind and colour of each node."""
-    page.goto(f"{site.as_uri()}#!/overview?g_v=1&g_i={quote(selected)}")
+    page.goto(f"{site.as_uri()}#!/overview?g_v=1&g_i={quote(selected)}&g_e={quote(excluded)}")
     # Another address of a page that is there loads nothing.
     page.reload()
     page.wait_for_function(f"() => ({PAINTED_NODES})().includes(true)")
@@ -252,32 +256,55 @@ def test_the_lineage_of_a_model_leaves_out_the_steps(page: Page) -> None:
     assert all(painted)
 
 
-def test_the_whole_lineage_can_be_read(page: Page, site: Path) -> None:
-    """As the button of the first page draws it: what is for everybody, without tests."""
+def test_the_default_lineage_is_the_plain_path(page: Page, site: Path) -> None:
     page.set_viewport_size({"width": 1600, "height": 1000})
     page.goto(f"{site.as_uri()}#!/overview")
     page.reload()
     page.get_by_title("View Lineage Graph").click()
     page.wait_for_function(f"() => ({PAINTED_NODES})().includes(true)")
     page.wait_for_function(f"() => ({PAINTED_NODES})().every(painted => painted)")
-    page.mouse.move(800, 100)
-    photograph(page, "5-whole-lineage")
-    nodes = [tuple(node) for node in page.evaluate(NODES)]
+    page.mouse.move(100, 100)
+    photograph(page, "5-plain-path")
+    steps = sorted(
+        (PROJECT / "models" / "ordering").glob("*.sql"),
+        key=lambda path: int(re.findall(r"-- Step (\d+) of", path.read_text(encoding="utf-8"))[0]),
+    )
+    chain = [
+        "resequencer__arrivals",
+        "int_resequencer__routed",
+        *(path.stem for path in steps),
+        "resequencer__ledger",
+    ]
+    outlets = [f"resequencer__{name}" for name in ("released", "bypass", "failure", "nohit", "pending")]
+    assert set(page.evaluate(VISIBLE_NODES)) == {*chain, *outlets}
+    assert len(page.evaluate(PAINTED_NODES)) == len(chain) + len(outlets)
+    assert page.evaluate(LETTERS) > 14
+    lines = {(begin, end) for begin, end, _, _ in page.evaluate(THROUGH)}
+    # The failure outlet looks up file paths in the arrivals.
+    lines.discard(("resequencer__arrivals", "resequencer__failure"))
+    assert lines == {*pairwise(chain), *((chain[-1], outlet) for outlet in outlets)}
+
+    # The form shows the selection, and a reader can change it there.
+    selected = page.locator("[ng-model='selectorService.selection.dirty.include']").filter(visible=True)
+    expect(selected).to_have_value(f"tag:{PLAIN_PATH}")
+    selected.fill("features.heartbeat")
+    selected.press("Enter")
+    page.wait_for_function(f"() => ({VISIBLE_NODES})().join() === 'int_resequencer__releases_on_heartbeat'")
+
+
+def test_the_lineage_of_the_public_models_can_be_read(page: Page, site: Path) -> None:
+    nodes = open_graph(page, site, "", f"tag:{STEP}")
+    page.wait_for_function(f"() => ({PAINTED_NODES})().every(painted => painted)")
+    photograph(page, "9-public-models")
     assert {kind for _, kind, _ in nodes} == {"source", "model", "exposure"}
     assert {label for label, kind, _ in nodes if kind == "model"} == model_names("resequencer__*")
     assert page.evaluate(LETTERS) > 8
     assert page.evaluate(LINE_CONTRAST) >= 3
     lines = {(begin, end): (through, style) for begin, end, through, style in page.evaluate(THROUGH)}
-    # Through the steps, and not.
-    assert lines["resequencer__arrivals", "resequencer__ledger"] == (True, "dashed")
+    # A dashed line stands for hidden steps, unless other lines already connect its ends.
+    assert lines["resequencer__messagebox", "resequencer__ledger"] == (True, "dashed")
     assert lines["resequencer__ledger", "resequencer__released"] == (False, "solid")
-    # Outlets look up contents in the arrivals; whoever reads an outlet does not.
-    assert lines["resequencer__arrivals", "resequencer__released"] == (True, "dashed")
-    assert ("resequencer__arrivals", "resequencer_consumers") not in lines
     assert ("resequencer_landing.messages", "resequencer__ledger") not in lines
-    # What is left out is said where it is changed.
-    left_out = page.locator("[ng-model='selectorService.selection.dirty.exclude']").filter(visible=True)
-    expect(left_out).to_have_value(f"tag:{STEP}")
 
 
 def test_colours_say_what_a_model_is_for(page: Page, site: Path) -> None:
@@ -288,17 +315,6 @@ def test_colours_say_what_a_model_is_for(page: Page, site: Path) -> None:
     assert colours.keys() == model_names()
     assert len({colours[model] for model in ROLES.values()}) == len(ROLES)
     assert set(colours.values()) == {colours[model] for model in ROLES.values()}
-
-
-def test_the_way_from_routed_to_the_outlets_can_be_read(page: Page, site: Path) -> None:
-    page.set_viewport_size({"width": 1600, "height": 560})
-    nodes = open_graph(page, site, f"tag:{WAY}")
-    page.wait_for_function(f"() => ({PAINTED_NODES})().every(painted => painted)")
-    photograph(page, "9-the-way")
-    assert {label for label, _, _ in nodes} == set(ON_THE_WAY)
-    assert page.evaluate(LETTERS) > 8
-    lines = {(begin, end) for begin, end, _, _ in page.evaluate(THROUGH)}
-    assert set(pairwise(ON_THE_WAY[: ON_THE_WAY.index(MODEL) + 1])) <= lines
 
 
 def test_the_lineage_ends_with_the_consumers(page: Page, site: Path) -> None:
