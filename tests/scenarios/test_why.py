@@ -45,34 +45,48 @@ def test_a_late_message_is_followed_through_the_steps(
     def seconds(column: str) -> str:
         return f"cast({column} div 1000000 - {START} as int)"
 
-    come = step(project, capsys, "entries", f"position, {seconds('came_at.us')}, {seconds('bakes_us')}", 1)
+    come = step(
+        project,
+        capsys,
+        "entries_positioned",
+        f"position, {seconds('arrival_moment.us')}, {seconds('deadline_us')}",
+        1,
+    )
     assert come == [(1, 0, 60), (2, 100, 160), (3, 1, 61)]
-    timely = step(project, capsys, "timely", "position, is_first, is_late, is_in_line", 1)
-    assert timely == [(1, True, False, True), (2, True, True, False), (3, True, False, True)]
-    ready = step(project, capsys, "ready_contiguous", f"position, {seconds('ready_at.us')}", 1)
+    flagged = step(
+        project, capsys, "entries_flagged_late", "position, is_first_copy, is_late, is_accepted", 1
+    )
+    assert flagged == [(1, True, False, True), (2, True, True, False), (3, True, False, True)]
+    ready = step(project, capsys, "entries_ready_times", f"position, {seconds('ready_moment.us')}", 1)
     assert ready == [(1, 0), (2, None), (3, 61)]
     verdicts = step(
         project,
         capsys,
         "verdicts",
-        f"position, verdict, reason, {seconds('released_us')}, release_position",
+        f"position, verdict, reason, {seconds('release_us')}, release_position",
         1,
     )
     assert [row[:4] for row in verdicts] == [
         (1, "released", None, 0), (2, "bypass", "late", None), (3, "released", None, 61),
     ]  # fmt: skip
     # The next batch carries on from there.
-    assert step(project, capsys, "admitted", "position, threshold, rejected_as", 2) == [(4, 3, None)]
+    assert step(project, capsys, "entries_bounds_checked", "position, threshold, rejected_as", 2) == [
+        (4, 3, None)
+    ]
 
     # A rebuild decides all again, and can be shown itself, when a later batch has followed, too. What it has replaced cannot.
     project.run_again("--full-refresh", rulesets=RULESETS, as_of="2026-03-01T12:30:00Z")
     project.land("c.json", [message(6, 1900)])
     project.run_again(rulesets=RULESETS, as_of="2026-03-01T12:40:00Z")
-    rebuilt = step(project, capsys, "verdicts", f"position, verdict, reason, {seconds('came_at.us')}", 3)
+    rebuilt = step(
+        project, capsys, "verdicts", f"position, verdict, reason, {seconds('arrival_moment.us')}", 3
+    )
     assert rebuilt == [
         (1, "released", None, 0), (2, "bypass", "late", 100), (3, "released", None, 1), (4, "released", None, 700),
     ]  # fmt: skip
-    assert step(project, capsys, "admitted", "position, threshold, rejected_as", 4) == [(6, 4, None)]
+    assert step(project, capsys, "entries_bounds_checked", "position, threshold, rejected_as", 4) == [
+        (6, 4, None)
+    ]
     replaced = project.invoke(
         "compile", "--select", "int_resequencer__entries_positioned", rulesets=RULESETS, batch=2
     )
