@@ -227,7 +227,7 @@ select
         sequence_number="if(time_key is null, sequence_number, null)",
         arrived_at='coalesce(timestamp_micros(came_at.arrived_us), arrived_at)',
         ingest='came_at.ingest', intake='coalesce(came_at.intake, intake)', place='coalesce(came_at.place, place)',
-        linked_number=none, baking_since=none, body_hash=none,
+        linked_number=none, baking_since=none, body_hash=none, passthrough=none,
         waits_until='turn_at',
         is_ready="case when disposition in ('pending', 'fill') then coalesce(has_turn, false) end",
         ready_at='case when has_turn then greatest(came_at, ' ~ moment_of_timer('unix_micros(turn_at)') ~ ') end',

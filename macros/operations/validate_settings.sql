@@ -35,6 +35,7 @@
         {%- if checked.arrivals_relation is none and checked.landing.schema is not none -%}
             {%- do check_columns(record_fields()) -%}
         {%- endif -%}
+        {%- do check_passthrough() -%}
         {%- for input in [checked.deliveries, checked.actions] if input is not none -%}
             {%- do check_input(input) -%}
         {%- endfor -%}
@@ -76,6 +77,7 @@
             {%- do check_messagebox(routed, flags.FULL_REFRESH) -%}
             {%- do make_messagebox() -%}
         {%- endif -%}
+        {%- do prepare_passthrough(ledger, last) if writes -%}
         {%- do try_set_aside_again() -%}
     {%- endif -%}
 {%- endmacro %}

@@ -219,6 +219,9 @@ macros:
       - name: with_subscriptions
         type: bool
         description: "Whether runs are of routed messages."
+      - name: with_passthrough
+        type: bool
+        description: Whether the ledger ends with the column passthrough.
   - name: row_of
     docs: {show: false}
     description: "A new row of a type, as SQL: the fields that are given by name, null elsewhere. row_of('extras', filled_by='filled_by')."

@@ -15,5 +15,8 @@
             {% endif -%}
             'body_hash', {{ 'body_hash' if is_stored and has_subscriptions() else body_hash('body') }},
             'rejection_reason', rejection_reason, 'rejection_detail', {{ detail }}
+            {%- if carries_passthrough() %},
+            'passthrough', {{ 'passthrough' if is_stored or passthrough_columns() else 'cast(null as map<string, string>)' }}
+            {%- endif %}
         )
 {%- endmacro %}

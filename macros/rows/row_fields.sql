@@ -1,9 +1,9 @@
 {% macro row_fields() -%}
     {#- Every row type that is written out: row -> field -> type, put together once (_row_fields). -#}
-    {%- do return(remembered('row_fields', _row_fields, [has_subscriptions()])) -%}
+    {%- do return(remembered('row_fields', _row_fields, [has_subscriptions(), carries_passthrough()])) -%}
 {%- endmacro %}
 
-{% macro _row_fields(with_subscriptions) -%}
+{% macro _row_fields(with_subscriptions, with_passthrough) -%}
     {#-
         What `row_fields` returns: row -> field -> type. A type in braces is a row that stands above it. Names that end in
         _us are microseconds since 1970; a moment is where something stands among all that counts (docs/decisions/0004-moments.md).
@@ -126,5 +126,6 @@
         },
     } -%}
     {%- if not with_subscriptions -%}{%- do [rows.batch.pop('routed_from'), rows.batch.pop('routed_to'), rows.ledger.pop('body_hash')] -%}{%- endif -%}
+    {%- do rows.ledger.update({'passthrough': 'map<string,string>'}) if with_passthrough -%}
     {%- do return(resolved_rows(rows)) -%}
 {%- endmacro %}

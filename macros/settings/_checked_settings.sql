@@ -36,6 +36,7 @@
         'actions': _input_setting('resequencer__actions', var('resequencer__actions', none)),
         'columns': _columns_setting(var('resequencer__columns', {}), is_stored=relation is none or by is not none),
         'written_columns': var('resequencer__columns', {}),
+        'passthrough_columns': _passthrough_setting(var('resequencer__passthrough_columns', none)),
         'rulesets': _checked_rulesets(),
         'subscriptions': _checked_subscriptions(),
         'pipelines': _pipelines_setting(var('resequencer__pipelines', none), var('resequencer__subscriptions', none) is not none),

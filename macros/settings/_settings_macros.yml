@@ -882,3 +882,27 @@ macros:
   - name: text_pattern
     docs: {show: false}
     description: "The pattern of a text in Spark SQL, as a regular expression of Python: 'it\\'s', \"so\", r'raw\\'."
+  - name: _passthrough_setting
+    description: "The checked entries of resequencer__passthrough_columns."
+    docs: {show: false}
+    arguments:
+      - {name: value, type: any, description: "The setting as written."}
+  - name: _check_passthrough_alias
+    description: "Stops the run unless every outlet can take a new column of this name."
+    docs: {show: false}
+    arguments:
+      - {name: setting, type: string, description: "The entry, for the error."}
+      - {name: alias, type: string, description: "The name of the column."}
+      - {name: taken, type: "list[string]", description: "The names of the earlier entries, in lower case."}
+  - name: _passthrough_type
+    description: "The checked type of a passthrough column."
+    docs: {show: false}
+    arguments:
+      - {name: setting, type: string, description: "The field, for the error."}
+      - {name: value, type: string, description: "The type as written."}
+  - name: passthrough_columns
+    description: "The user's own columns: a list of {name, path, alias, type, transform_sql}."
+    docs: {show: false}
+  - name: carries_passthrough
+    description: "Whether the ledger's rows have the column passthrough."
+    docs: {show: false}

@@ -8,6 +8,7 @@
         'resequencer__deliveries',
         'resequencer__actions',
         'resequencer__columns',
+        'resequencer__passthrough_columns',
         'resequencer__rulesets',
         'resequencer__ruleset_defaults',
         'resequencer__failover',

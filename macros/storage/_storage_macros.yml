@@ -333,3 +333,8 @@ macros:
   - name: entry_dispositions
     docs: {show: false}
     description: The carried ledger rows that take part in the ordering.
+  - name: has_passthrough_column
+    description: "Whether the stored ledger has the column passthrough."
+    docs: {show: false}
+    arguments:
+      - {name: ledger, type: relation, description: "The ledger."}

@@ -7,7 +7,8 @@ models:
       first given up.
     access: public
     config:
-      contract: {enforced: true}
+      # A contract must list every column, and YAML cannot list those of a setting.
+      contract: {enforced: "{{ (not var('resequencer__passthrough_columns', none)) | as_bool }}"}
     data_tests:
       - unique_together:
           arguments:

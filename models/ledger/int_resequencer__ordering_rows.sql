@@ -53,6 +53,9 @@ described as (
         case when is_message then message.properties{{ stand_in_contents('properties') }} end as properties,
         case when is_message then message.body{{ stand_in_contents('body') }} end as body,
         case when is_message then message.body_hash end as body_hash,
+        {%- if carries_passthrough() %}
+        case when is_message then message.passthrough end as passthrough,
+        {%- endif %}
         case
             when is_message and verdict = 'failure' and reason not in ('expired', 'dropped') then message.raw_record
             when (is_message and rejection_outlet is not null) or (is_pending and not is_orderable) then message.raw_record

@@ -7,7 +7,8 @@ models:
     access: public
     config:
       meta: {key_tested_by: resequencer__ledger}
-      contract: {enforced: true}
+      # A contract must list every column, and YAML cannot list those of a setting.
+      contract: {enforced: "{{ (not var('resequencer__passthrough_columns', none)) | as_bool }}"}
     columns:
       - name: ruleset
         data_type: string

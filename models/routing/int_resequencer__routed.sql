@@ -205,7 +205,7 @@ final as (
         {% endif -%}
         rejection.outlet as rejection_outlet,
         rejection.reason as rejection_reason,
-        rejection.detail as rejection_detail
+        rejection.detail as rejection_detail{{ and_passthrough() }}
     from judged
 
 )

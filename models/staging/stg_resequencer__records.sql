@@ -18,6 +18,7 @@
 {%- set fields = known_fields(arrivals) -%}
 {%- set types = column_types(fields) -%}
 {%- set risky = tried_columns() -%}
+{%- set is_parsed = owned and not has_text and not has_rows -%}
 {%- set aside = records_set_aside() -%}
 {%- for column in risky -%}
     {%- do types.update({column: column_type(types, column)}) -%}
@@ -56,7 +57,7 @@ with arrivals as (
 
 ),
 
-{% if owned and not has_text and not has_rows %}
+{% if is_parsed %}
 parsed as (
 
     select
@@ -132,7 +133,7 @@ fields as (
         {{ 'coalesce(' ~ own ~ ', ' ~ stored_times()[name] ~ ')' if is_stored else own }} as {{ quoted_name(name) }},
         {% endfor -%}
         not _is_unreadable as _is_readable,
-        record is not null as _is_decoded
+        record is not null as _is_decoded{{ and_passthrough(passthrough_texts(fields) ~ ' as _passthrough') }}
     from exactly
     {% else %}
     select
@@ -180,6 +181,7 @@ mapped as (
         {% endfor -%}
         {{ made_null('arrived_at', fields) }} as null_time,
         {{ raised_columns(types, fields) }} as raised
+        {{- and_passthrough(('_passthrough' if is_parsed else passthrough_texts(fields)) ~ ' as passthrough') }}
     from {{ 'tried' if risky else 'fields' }}
 
 ),
@@ -200,7 +202,7 @@ fenced as (
         file_path,
         decoded.*
     from mapped
-        lateral view inline(array(struct(is_decoded, {{ canonical_columns() | join(', ') }}, null_time, raised))) decoded
+        lateral view inline(array(struct(is_decoded, {{ canonical_columns() | join(', ') }}, null_time, raised{{ and_passthrough() }}))) decoded
 
 ),
 
@@ -240,7 +242,7 @@ typed as (
         {% if has_parts -%}
         cast(parts as string) as parts_text,
         {% endif -%}
-        cast(body as string) as body
+        cast(body as string) as body{{ and_passthrough() }}
     from {{ 'fenced' if owned or risky else 'mapped' }}
 
 ),
@@ -337,7 +339,7 @@ final as (
         {{ typed_parts('given_parts') }} as parts,
         coalesce(undecodable = parts_problem, false) as has_invalid_parts,
         {% endif -%}
-        body
+        body{{ and_passthrough() }}
     from {{ 'judged' if has_parts else 'typed' }}
 
 )
@@ -368,7 +370,7 @@ select
     null as parts,
     false as has_invalid_parts,
     {% endif -%}
-    null as body
+    null as body{{ and_passthrough('null as passthrough') }}
 from {{ raw_records(arrivals) }}
 where {{ record_hash() }} in ({{ hashes | join(', ') }})
 {% endfor -%}
