@@ -34,6 +34,8 @@ WRITTEN_OUT = {
 }
 # Columns that have one of a few values, which a test names.
 CHOICES = {"reason", "status", "state", "verdict", "kind", "status_code", "waits_for"}
+# Tests that name those values.
+VALUE_TESTS = {"accepted_values", "relationships", "known_reason"}
 # Tests that find two rows of one key.
 KEY_TESTS = {"unique", "unique_together", "one_verdict_per_arrival"}
 # In `meta` of a model whose rows have no key of their own: the model, or the file in tests/, whose test says
@@ -318,7 +320,7 @@ class Project:
                 problems += [
                     f"{name}.{column} has no test of its values"
                     for column, tests in columns.items()
-                    if column in CHOICES and not tests & {"accepted_values", "relationships"}
+                    if column in CHOICES and not tests & VALUE_TESTS
                 ]
         return problems
 

@@ -52,3 +52,6 @@ macros:
       - name: records
         type: optional[relation]
         description: "Where contents are looked up; by default int_resequencer__forwarded. Hooks, which cannot refer to a model, give it."
+  - name: outlet_reasons
+    description: "The reasons that each outlet can show: {outlet: reasons}."
+    docs: {show: false}

@@ -51,12 +51,11 @@ models:
         description: 'Effective arrival of the message (UTC): arrived_at, or the clock of the run before the one that took it in, where that is later.'
       - name: reason
         data_type: string
-        description: 'late: a higher number was released before it came. duplicate: its number has come before (or its id, within unique_ids). conflicting_duplicate: likewise, with another body, while the first was still held. replaced: a newer message of its number took its place. before_start: below the start. after_last: above the last number. too_far_ahead: further ahead of the highest than max_gap. preferred_outlink: its ruleset sends it here unordered. claimed: a claim took it before it had baked. overflow: there was no room for it (session_size).'
+        description: Why the message was bypassed. The section Reasons of docs/semantics.md explains each value.
         data_tests:
           - not_null
-          - accepted_values:
-              arguments:
-                values: [late, duplicate, conflicting_duplicate, replaced, before_start, after_last, too_far_ahead, preferred_outlink, claimed, overflow]
+          - known_reason:
+              arguments: {outlet: bypass}
       - name: late_by_ms
         data_type: bigint
         description: 'Of a late message: effective arrival - release of the threshold then in force, in milliseconds.'

@@ -50,12 +50,11 @@ models:
         description: Effective arrival of the message (UTC); null where it has no arrival time.
       - name: reason
         data_type: string
-        description: 'undecodable: the record cannot be read. invalid_parts: its parts are no list of parts, or several are flagged as body (with resequencer__subscriptions). no_arrival_time: arrived_at is missing or no time. missing_sequence_id, missing_key: what it is ordered by, or of a claim its id, is missing. invalid_key: the key is none of its key_type, or off the step, or not below wrap_at. last_conflict: it announces another last number than the one known. expired: its sequence was closed over it. dropped: an operator has dropped it while it was held.'
+        description: Why the message failed. The section Reasons of docs/semantics.md explains each value.
         data_tests:
           - not_null
-          - accepted_values:
-              arguments:
-                values: [undecodable, invalid_parts, missing_sequence_id, missing_key, invalid_key, no_arrival_time, last_conflict, expired, dropped]
+          - known_reason:
+              arguments: {outlet: failure}
       - name: detail
         data_type: string
         description: What exactly is wrong. A fault of the record names its file.

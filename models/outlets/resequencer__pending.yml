@@ -48,12 +48,11 @@ models:
         description: The newest batch; there is no verdict yet.
       - name: reason
         data_type: string
-        description: 'waiting_for_predecessor: a lower number is missing. baking: its bake time runs. after_clock: it arrives later than the clock of the run. awaiting_confirmation: it is outside of what its epoch may have (restart), and its successor would begin another. session_open: its session goes on. suspended: a gap below it has baked, and on_gap leaves it to be decided; or the delivery of a message before it has failed. parked: likewise, and that one is in resequencer__dead_letter. awaiting_acknowledgement: what was sent before it has no outcome yet.'
+        description: Why the message is held. The section Reasons of docs/semantics.md explains each value.
         data_tests:
           - not_null
-          - accepted_values:
-              arguments:
-                values: [waiting_for_predecessor, baking, awaiting_confirmation, after_clock, session_open, suspended, parked, awaiting_acknowledgement]
+          - known_reason:
+              arguments: {outlet: pending}
       - name: blocked_by
         data_type: bigint
         description: The number that must come or be given up first, or whose delivery is waited for or has failed.

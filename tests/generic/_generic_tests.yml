@@ -20,6 +20,13 @@ macros:
       - {name: sequence_columns, type: "list[string]", description: Columns that name a sequence.}
       - {name: position_column, type: string, description: The order in which the messages left.}
       - {name: number_column, type: string, description: What must not decrease.}
+  - name: test_known_reason
+    description: "Data test: each reason of an outlet is in outlet_reasons."
+    docs: {show: false}
+    arguments:
+      - {name: model, type: relation, description: The outlet's view.}
+      - {name: column_name, type: string, description: The column with the reason.}
+      - {name: outlet, type: string, description: "bypass, failure or pending."}
   - name: test_no_gap_unreported
     description: >
       Data test of a table of released messages: between two numbers of a sequence that came, every number that did not come is in the table

@@ -1,52 +1,61 @@
-"""A reason that the SQL gives is known wherever reasons are listed: by reading files only."""
+"""The SQL and the documentation agree with the list of reasons. These tests only read files."""
 
 from __future__ import annotations
 
 import re
-from typing import Any
 
 import pytest
-import yaml
-from lint.structure import ROOT
+from lint.structure import ROOT, written_out
+
+REASONS = written_out(ROOT / "macros/views/outlet_reasons.sql")
+FOLDERS = ("models/routing", "models/ordering", "models/features", "models/ledger", "macros/modes")
+# These are reasons of rejected outcomes and of filled gaps. No outlet shows them.
+OF_OTHER_ROWS = {"unknown_message", "met"}
+COLUMN = r"(?:\w*reason|rejected_as)\b"
+# A text is a result unless it is compared.
+COMPARED = r"(?:\s=|<>|<=>|distinct from)\s*'\w*'|\bin \([^)]*\)"
 
 
-def column(outlet: str) -> dict[str, Any]:
-    """What an outlet's YAML says of its reason."""
-    (model,) = yaml.safe_load(
-        (ROOT / f"models/outlets/resequencer__{outlet}.yml").read_text(encoding="utf-8")
-    )["models"]
-    return next(one for one in model["columns"] if one["name"] == "reason")
+def last_expression(sql: str) -> str:
+    """The last item of an unfinished select list or list of arguments."""
+    depth = 0
+    for token in reversed(list(re.finditer(r"[(),]|\bselect\b", sql))):
+        depth += {")": 1, "(": -1}.get(token[0], 0)
+        if depth < 0 or (depth == 0 and token[0] in (",", "select")):
+            return sql[token.end() :]
+    return sql
 
 
-def accepted(outlet: str) -> set[str]:
-    (test,) = (one["accepted_values"] for one in column(outlet)["data_tests"] if "accepted_values" in one)
-    return set(test["arguments"]["values"])
+def reasons_in(sql: str) -> set[str]:
+    """The texts that the SQL puts into a column or a macro's argument for a reason."""
+    found = set(re.findall(r"\brejection\('(\w+)'", sql))
+    for argument in re.findall(rf"{COLUMN}=(.*)", sql):
+        found.update(re.findall(r"""(?:then |else |^")'(\w+)'""", argument))
+    sql = re.sub(r"(?s)--[^\n]*|\{#.*?#\}|\{\{[^\n]*?\}\}|\{%[^\n]*?%\}", "", sql)
+    for alias in re.finditer(rf"\bas {COLUMN}", sql):
+        found.update(re.findall(r"'(\w+)'", re.sub(COMPARED, "", last_expression(sql[: alias.start()]))))
+    return found
 
 
-def section(page: str, heading: str) -> str:
-    return (ROOT / "docs" / page).read_text(encoding="utf-8").split(f"\n## {heading}\n")[1].split("\n## ")[0]
+def named_in(page: str, heading: str) -> set[str]:
+    text = (ROOT / "docs" / page).read_text(encoding="utf-8")
+    return set(re.findall(r"`(\w+)`", text.split(f"\n## {heading}\n")[1].split("\n## ")[0]))
 
 
-def test_the_outlets_accept_each_reason_of_the_verdicts() -> None:
-    sql = (ROOT / "models/ordering/int_resequencer__verdicts.sql").read_text(encoding="utf-8")
-    case = sql[sql.index("reasoned as (") : sql.index("end as reason")]
-    given = set(re.findall(r"(?:then|else) '(\w+)'", case))
-    assert "late" in given
-    assert given - accepted("bypass") - accepted("failure") - accepted("pending") == set()
+def test_results_count_as_reasons_and_conditions_do_not() -> None:
+    sql = "select 'a' as kind, case when x in ('b', 'c') then 'd' else if(y = 'e', 'f', null) end as reason"
+    assert reasons_in(sql) == {"d", "f"}
 
 
-@pytest.mark.parametrize("outlet", ["bypass", "failure", "pending"])
-def test_each_reason_is_described(outlet: str) -> None:
-    assert accepted(outlet) - set(re.findall(r"\w+", column(outlet)["description"])) == set()
+def test_the_list_has_exactly_the_reasons_that_the_sql_gives() -> None:
+    paths = [path for folder in FOLDERS for path in (ROOT / folder).rglob("*.sql")]
+    given = {reason for path in paths for reason in reasons_in(path.read_text(encoding="utf-8"))}
+    assert given - OF_OTHER_ROWS == {reason for reasons in REASONS.values() for reason in reasons}
 
 
-@pytest.mark.parametrize(
-    ("outlet", "page", "heading"),
-    [
-        ("bypass", "semantics.md", "Reasons"),
-        ("pending", "semantics.md", "Reasons"),
-        ("bypass", "why.md", "Other reasons"),
-    ],
-)
-def test_each_reason_is_on_its_page(outlet: str, page: str, heading: str) -> None:
-    assert accepted(outlet) - set(re.findall(r"`(\w+)`", section(page, heading))) == set()
+@pytest.mark.parametrize("outlet", REASONS)
+def test_each_reason_is_explained(outlet: str) -> None:
+    explained = named_in("semantics.md", "Reasons")
+    if outlet == "failure":  # that section links to this one
+        explained |= named_in("settings.md", "How records fail")
+    assert set(REASONS[outlet]) - explained == set()

@@ -1,0 +1,17 @@
+{% macro outlet_reasons() -%}
+    {#- The only list of reasons. The data test known_reason reads it, and docs/semantics.md explains it. -#}
+    {%- do return({
+        'bypass': [
+            'late', 'duplicate', 'conflicting_duplicate', 'replaced', 'before_start', 'after_last', 'too_far_ahead',
+            'preferred_outlink', 'claimed', 'overflow',
+        ],
+        'failure': [
+            'undecodable', 'invalid_parts', 'missing_sequence_id', 'missing_key', 'invalid_key', 'no_arrival_time',
+            'last_conflict', 'expired', 'dropped',
+        ],
+        'pending': [
+            'waiting_for_predecessor', 'baking', 'awaiting_confirmation', 'after_clock', 'session_open', 'suspended',
+            'parked', 'awaiting_acknowledgement',
+        ],
+    }) -%}
+{%- endmacro %}
