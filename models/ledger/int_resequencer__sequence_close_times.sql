@@ -80,6 +80,9 @@ stated as (
             last_released_us,
             last_claimed_us + coalesce(pmod(-last_claimed_us, heartbeat_us), 0),
             case
+                -- An earlier run has released the last number, and only higher ones wait for their tick.
+                when before.left_threshold >= last_number and before.left_threshold < before.threshold and not holds_whole
+                    then last.known_at.us
                 when threshold_before >= last.position and not holds_whole
                     then before.threshold_released_us + coalesce(pmod(-before.threshold_released_us, heartbeat_us), 0)
             end
