@@ -26,7 +26,7 @@ models:
     +meta:
       # A view that stands as a run would create it is not created again (needs the sparksession adapter).
       leave_unchanged: true
-    # The way of a message, stage by stage: the lineage graph shows one with `--select tag:ordering` (docs/why.md). There the
+    # The way of a message, stage by stage: the lineage graph shows one with `--select tag:ordering`. There the
     # colours say what a model is for; they are those of models/overview.md.
     staging: {+docs: &input {node_color: "#4a8fd6"}}
     routing: {+docs: *input}
@@ -65,6 +65,8 @@ vars:
   resequencer__actions: null
   # The decoder: canonical column -> Spark SQL expression over the raw record.
   resequencer__columns: {}
+  # Your own fields, carried to every outlet: [region, {name: amount, type: double}]
+  resequencer__passthrough_columns: null
   # How messages are ordered; null: one ruleset for everything, pure next-expected from 1.
   resequencer__rulesets: null
   # What every ruleset has that does not give the field itself: {bake_time: 60s, session_size: 1000}.

@@ -44,12 +44,12 @@ gathered as (
         concat(
             collect_list(case
                 when in_fold and is_new
-                    then struct(arrival_moment as at, 1 as place, 0L as descending_sort_key, 'message' as what, {{ message }} as message)
+                    then struct(arrival_moment as at, 1 as place, 0L as negated_number, 'message' as what, {{ message }} as message)
             end),
             collect_list(case
                 when in_fold and deadline_moment is not null
                     then struct(
-                        deadline_moment as at, 2 as place, -extras.link.first as descending_sort_key,
+                        deadline_moment as at, 2 as place, -extras.link.first as negated_number,
                         'bake' as what, {{ message }} as message
                     )
             end)
@@ -80,12 +80,12 @@ final as (
                 when gathered.last is not null
                     then array(
                         struct(
-                            gathered.last.known_at as at, 0 as place, 0L as descending_sort_key, 'last' as what, {{ nothing }} as message
+                            gathered.last.known_at as at, 0 as place, 0L as negated_number, 'last' as what, {{ nothing }} as message
                         )
                     )
                 else array()
             end,
-            array(struct(batch.by_the_clock as at, 3 as place, 0L as descending_sort_key, 'clock' as what, {{ nothing }} as message))
+            array(struct(batch.by_the_clock as at, 3 as place, 0L as negated_number, 'clock' as what, {{ nothing }} as message))
         )) as happening
     from gathered
     cross join batch

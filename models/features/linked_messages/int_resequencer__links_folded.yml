@@ -40,7 +40,7 @@ unit_tests:
                   case when one like 'bake%' then {% raw %}{{ moment_of_timer("cast(split_part(one, ' ', 2) as bigint)") }}{% endraw %} else
                   named_struct('us', cast(split_part(one, ' ', 2) as bigint), 'ingest', 1L, 'arrived_us', 0L, 'intake', 1L, 'place', cast(split_part(one, ' ', 2) as bigint)) end as at,
                   case split_part(one, ' ', 1) when 'last' then 0 when 'message' then 1 when 'bake' then 2 else 3 end as place,
-                  0L as descending_sort_key,
+                  0L as negated_number,
                   split_part(one, ' ', 1) as what,
                   cast(struct(
                       cast(split_part(one, ' ', 3) as bigint),
