@@ -1,7 +1,8 @@
 {% macro _asked_batch() -%}
     {#- The batch of this run (current_batch), asked of the lake. -#}
     {%- do compile_if_worthwhile(0) -%}
-    {%- set ledger, arrivals, inputs = model_relation('resequencer__ledger'), model_relation('resequencer__arrivals'), model_relation('resequencer__inputs') -%}
+    {%- set ledger, arrivals, inputs = model_relation('resequencer__ledger'), model_relation('resequencer__arrivals'),
+        model_relation('resequencer__inputs') -%}
     {%- set last = previous_batch(ledger) or {} -%}
     {%- do take_bake_times(ledger, last) -%}
     {%- set is_rebuild = flags.FULL_REFRESH and last | length > 0 -%}
@@ -34,7 +35,9 @@
     {#- What is committed from here on is the next run's to look at. -#}
     {%- if settings().arrivals_relation is not none -%}
         {%- do batch.update({'arrivals_version': table_version(settings().arrivals_relation)}) -%}
-        {%- do warn_of_rows_without_cursor(settings().arrivals_relation, settings().arrivals_cursor, table_fields(settings().arrivals_relation)) -%}
+        {%- do warn_of_rows_without_cursor(
+            settings().arrivals_relation, settings().arrivals_cursor, table_fields(settings().arrivals_relation)
+        ) -%}
     {%- endif -%}
     {%- set newest = newest_arrival(arrivals, seen.get('arrivals_to')) -%}
     {%- set reported = newest_input(inputs, seen.get('inputs_to')) -%}
@@ -52,7 +55,8 @@
         {%- do group.pop('batches_below', none) -%}
         {%- do group.pop('is_advised', none) -%}
     {%- endfor -%}
-    {%- if batch.previous is not none and newest.intake is none and reported.intake is none and not batch.looks_back and not batch.get('entered') and groups == groups_before -%}
+    {%- if batch.previous is not none and newest.intake is none and reported.intake is none and not batch.looks_back
+        and not batch.get('entered') and groups == groups_before -%}
         {%- set due = run_query('select 1 from (' ~ due_moments(ledger, last) ~ ') where us <= ' ~ batch.clock_us ~ ' limit 1').rows -%}
         {%- do batch.update({'is_idle': due | length == 0 and not has_backlog(ledger, batch.previous)}) -%}
     {%- endif -%}
@@ -61,8 +65,14 @@
     {%- else -%}
         {%- set carried = carried_count(ledger, batch.previous) -%}
         {%- do batch.update({'has_closed': carried.closed > 0}) -%}
-        {%- do say('{:,} arrivals and {:,} deliveries and actions to decide, with {:,} rows carried'.format(newest['count'] + batch.found + batch.get('entered', 0), reported['count'], carried.open)) -%}
-        {%- do compile_if_worthwhile(newest['count'] + batch.found + batch.get('entered', 0) + reported['count'] + carried.open + carried.closed) -%}
+        {%- do say(
+            '{:,} arrivals and {:,} deliveries and actions to decide, with {:,} rows carried'.format(
+                newest['count'] + batch.found + batch.get('entered', 0), reported['count'], carried.open
+            )
+        ) -%}
+        {%- do compile_if_worthwhile(
+            newest['count'] + batch.found + batch.get('entered', 0) + reported['count'] + carried.open + carried.closed
+        ) -%}
         {%- do carry_messages_whole() -%}
     {%- endif -%}
     {%- do return(batch) -%}

@@ -4,11 +4,15 @@
         carried is kept (resequencer__tidy_every), or it is a rebuild, which takes up nothing. Raises an error where it cannot be shown.
     -#}
     {%- set batches = run_query(
-        "select to_json(batch), cast(unix_micros(batch.clock) as string), cast(unix_micros(batch.previous_clock) as string), cast(batch_group as string) from "
-        ~ ledger_relation() ~ " where disposition = 'batch' and batch.number in (" ~ number ~ ', ' ~ (number - 1) ~ ') order by batch.number desc'
+        "select to_json(batch), cast(unix_micros(batch.clock) as string), cast(unix_micros(batch.previous_clock) as string),"
+        " cast(batch_group as string) from "
+        ~ ledger_relation() ~ " where disposition = 'batch' and batch.number in (" ~ number ~ ', ' ~ (number - 1)
+        ~ ') order by batch.number desc'
     ).rows -%}
     {%- if not batches or fromjson(batches[0][0]).number != number -%}
-        {%- do setting_error('resequencer__batch', 'is ' ~ number ~ ', and there is no such batch', 'the batch_id of a row of the outlets') -%}
+        {%- do setting_error(
+            'resequencer__batch', 'is ' ~ number ~ ', and there is no such batch', 'the batch_id of a row of the outlets'
+        ) -%}
     {%- endif -%}
     {#- A rebuild takes up nothing of the batch before, whose row stands with its own: nothing that is decided has an older number. -#}
     {%- set kept = ledger_dispositions().kept | reject('in', ['batch', 'found', 'missed']) | list -%}
@@ -16,11 +20,21 @@
     {%- set rebuilt = run_query(oldest).rows[0][0] | int -%}
     {%- set is_carried = number == 1 or (batches | length > 1 and batches[1][3] | int == number - 1) -%}
     {%- if not is_carried and rebuilt > number -%}
-        {%- do setting_error('resequencer__batch', 'is ' ~ number ~ ', and batch ' ~ rebuilt ~ ' has decided everything again since (--full-refresh)', 'that batch, or a newer one') -%}
+        {%- do setting_error(
+            'resequencer__batch',
+            'is ' ~ number ~ ', and batch ' ~ rebuilt ~ ' has decided everything again since (--full-refresh)',
+            'that batch, or a newer one'
+        ) -%}
     {%- elif not is_carried and (rebuilt != number or batches | length < 2) -%}
-        {%- do setting_error('resequencer__batch', 'is ' ~ number ~ ', and what the batch before it carried has been tidied away', 'a newer batch; a larger resequencer__tidy_every keeps more of them') -%}
+        {%- do setting_error(
+            'resequencer__batch',
+            'is ' ~ number ~ ', and what the batch before it carried has been tidied away',
+            'a newer batch; a larger resequencer__tidy_every keeps more of them'
+        ) -%}
     {%- endif -%}
-    {%- set has_finds = run_query('select 1 from ' ~ ledger_relation() ~ " where disposition in ('found', 'missed') limit 1").rows | length > 0 -%}
+    {%- set has_finds = run_query(
+        'select 1 from ' ~ ledger_relation() ~ " where disposition in ('found', 'missed') limit 1"
+    ).rows | length > 0 -%}
     {%- set stated = fromjson(batches[0][0]) -%}
     {#- With the bake times of then. -#}
     {%- do context.update({'_resequencer_bake_times': dict(fromjson(stated.order_groups).items() | selectattr('1.auto'))}) -%}

@@ -15,13 +15,18 @@
     -#}
     {%- set known = graph.get('_resequencer_batch', {}) -%}
     {%- if known.get('invocation') != invocation_id or not execute -%}
-        {%- set known = {'invocation': invocation_id, 'batch': _asked_batch() if settings().batch is none or not execute else _stated_batch(settings().batch)} -%}
+        {%- set known = {
+            'invocation': invocation_id,
+            'batch': _asked_batch() if settings().batch is none or not execute else _stated_batch(settings().batch)
+        } -%}
         {%- do known.update({
             'actions': context.get('_resequencer_actions', {}), 'bake_times': context.get('_resequencer_bake_times', {}),
             'bake_periods': context.get('_resequencer_bake_periods', {}),
         }) -%}
         {%- if execute -%}{%- do graph.update({'_resequencer_batch': known}) -%}{%- endif -%}
     {%- endif -%}
-    {%- do context.update({'_resequencer_actions': known.actions, '_resequencer_bake_times': known.bake_times, '_resequencer_bake_periods': known.bake_periods}) -%}
+    {%- do context.update({
+        '_resequencer_actions': known.actions, '_resequencer_bake_times': known.bake_times, '_resequencer_bake_periods': known.bake_periods
+    }) -%}
     {%- do return(known.batch) -%}
 {%- endmacro %}

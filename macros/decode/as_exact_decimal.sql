@@ -4,8 +4,8 @@
         and whatever else is no such number, is null.
     -#}
     {#-
-        Bounded, and 18 places at most before the cast: to round 1e-999999999, Java would write it out. An exponent that is not there is null:
-        over an empty text try_cast raises and catches an error, for each row.
+        Bounded, and 18 places at most before the cast: to round 1e-999999999, Java would write it out. An exponent that is not there is
+        null: over an empty text try_cast raises and catches an error, for each row.
     -#}
     {%- set number = '^\\\\s*[+-]?([0-9]{1,100}([.][0-9]{0,100})?|[.][0-9]{1,100})([eE][+-]?[0-9]{1,9})?\\\\s*$' -%}
     case

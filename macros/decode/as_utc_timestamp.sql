@@ -11,16 +11,25 @@
     {%- else -%}
         {%- set usual = '[0-9]{4}-[0-9]{2}-[0-9]{2}[T ]([01][0-9]|2[0-3]):[0-9]{2}:[0-5][0-9]([.][0-9]+)?' -%}
         {#- A zone, or the end of the last day, would lead out of the years 1 to 9999. -#}
-        {%- set in_range = '(?!0000|(?:0001-?0?1-?0?1|9999-?12-?31)[T -](?:24|23:?59:?60|[^/]*(?:/|[+-](?!00(?::?00)?\\\\s*$)[0-9:]+\\\\s*$)))' -%}
-        {%- set extended, basic = '[0-9]{1,2}:[0-9]{1,2}(?::[0-9]{1,2}(?:[.,][0-9]+)?)?', '[0-9]{2}(?:[0-9]{2}(?:[0-9]{2}(?:[.,][0-9]+)?)?)?' -%}
-        {%- set zone = '(?: ?(?:Z|UTC|GMT|UT)| ?(?:UTC|GMT|UT)?[+-][0-9]{1,2}(?::?[0-9]{2}(?::?[0-9]{2})?)?| ?[A-Z][A-Z0-9_-]*+(?:/[A-Z0-9_+-]+){0,2})?' -%}
-        {#- Java uses each of these abbreviations for several zones, and AM and PM are none. On the first and the last day a named zone could lead out of range. -#}
-        {%- set refused = '(?!.*[0-9 ](?:ACT|ART|ECT|[ABCINPS]ST|[AP]M)\\\\b|(?:0001-?0?1-?0?1|9999-?12-?31)[T -].*[0-9 ](?!(?:Z|UTC?|GMT)\\\\b)[A-Z])' -%}
+        {%- set in_range = '(?!0000|(?:0001-?0?1-?0?1|9999-?12-?31)[T'
+        ' -](?:24|23:?59:?60|[^/]*(?:/|[+-](?!00(?::?00)?\\\\s*$)[0-9:]+\\\\s*$)))' -%}
+        {%- set extended,
+            basic = '[0-9]{1,2}:[0-9]{1,2}(?::[0-9]{1,2}(?:[.,][0-9]+)?)?',
+            '[0-9]{2}(?:[0-9]{2}(?:[0-9]{2}(?:[.,][0-9]+)?)?)?' -%}
+        {%- set zone = '(?: ?(?:Z|UTC|GMT|UT)| ?(?:UTC|GMT|UT)?[+-][0-9]{1,2}(?::?[0-9]{2}(?::?[0-9]{2})?)?|'
+        ' ?[A-Z][A-Z0-9_-]*+(?:/[A-Z0-9_+-]+){0,2})?' -%}
+        {#-
+            Java uses each of these abbreviations for several zones, and AM and PM are none. On the first and the last day a named zone
+            could lead out of range.
+        -#}
+        {%- set refused = '(?!.*[0-9 ](?:ACT|ART|ECT|[ABCINPS]ST|[AP]M)\\\\b|(?:0001-?0?1-?0?1|9999-?12-?31)[T -].*[0-9'
+        ' ](?!(?:Z|UTC?|GMT)\\\\b)[A-Z])' -%}
         {%- set forms = [
             '[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}', '(?:19|20|21)[0-9]{6}', '[0-9]{8}-[0-9]{2}:[0-9]{2}:[0-9]{2}(?:[.,][0-9]+)?' ~ zone,
             '(?:[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}|[0-9]{8})(?:T(?:' ~ extended ~ '|' ~ basic ~ ')| +' ~ extended ~ ')' ~ zone,
         ] -%}
-        {%- set parts = "'^\\\\s*(\\\\d{4})-?(\\\\d\\\\d?)-?(\\\\d\\\\d?)(?:[Tt -]+(\\\\d\\\\d?):?(\\\\d\\\\d?)?:?(\\\\d\\\\d?)?(?:[.,](\\\\d+))?)? *(\\\\S*)\\\\s*$'" -%}
+        {%- set parts = "'^\\\\s*(\\\\d{4})-?(\\\\d\\\\d?)-?(\\\\d\\\\d?)(?:[Tt"
+        " -]+(\\\\d\\\\d?):?(\\\\d\\\\d?)?:?(\\\\d\\\\d?)?(?:[.,](\\\\d+))?)? *(\\\\S*)\\\\s*$'" -%}
         {%- set found = parts_of(expression, parts, ['year', 'month', 'day', 'hour', 'minute', 'second', 'fraction', 'zone']) -%}
         case
             -- As most write it, there is nothing to rewrite.

@@ -5,7 +5,10 @@
     {%- if not modules.re.fullmatch(name ~ '(?:\\s*\\.\\s*' ~ name ~ ')*', text) -%}
         {%- do return(none) -%}
     {%- endif -%}
-    {%- if text.startswith('_raw') or text | lower in ['null', 'true', 'false', 'current_timestamp', 'localtimestamp', 'current_date', 'current_time', 'current_user', 'session_user', 'user'] -%}
+    {%- if text.startswith('_raw') or text | lower in [
+        'null', 'true', 'false', 'current_timestamp', 'localtimestamp', 'current_date', 'current_time', 'current_user', 'session_user',
+        'user'
+    ] -%}
         {%- do return(none) -%}
     {%- endif -%}
     {%- do return(path_names(text)) -%}

@@ -8,6 +8,8 @@
     {%- elif type == 'date' -%}
         cast(unix_date({{ cursor }}) as bigint)
     {%- else -%}
-        {%- do setting_error('resequencer__arrivals_cursor', 'names ' ~ cursor ~ ', which is ' ~ type, 'a column of whole numbers, timestamps or dates') -%}
+        {%- do setting_error(
+            'resequencer__arrivals_cursor', 'names ' ~ cursor ~ ', which is ' ~ type, 'a column of whole numbers, timestamps or dates'
+        ) -%}
     {%- endif -%}
 {%- endmacro %}

@@ -1,5 +1,8 @@
 {% macro decoded_column(column, fields, types={}) -%}
-    {#- Where the decoder has a canonical column: its text by path, what its expression made, the field of that name, or null; a list (parts) as JSON. -#}
+    {#-
+        Where the decoder has a canonical column: its text by path, what its expression made, the field of that name, or null; a list
+        (parts) as JSON.
+    -#}
     {%- if text_path(column) is not none -%}
         {%- do return('_text_' ~ column) -%}
     {%- elif column in tried_columns() -%}

@@ -6,7 +6,8 @@
     -#}
     {%- set type = "(?i:\\b(?:map|struct|array)\\s*<(?:[^<>'\"`]|<(?:[^<>'\"`]|<[^<>'\"`]*>)*>)*>)" -%}
     {%- set tokens = modules.re.findall(
-        '(?s)' ~ text_pattern() ~ '|`(?:[^`]|``)*`|(?i:(?<![\\w.])(?:map|map_from_arrays|map_from_entries|transform_keys)\\s*\\()|' ~ type ~ '|[(),]|[^\'`"(),mMtTrRsSaA]+|.',
+        '(?s)' ~ text_pattern() ~ '|`(?:[^`]|``)*`|(?i:(?<![\\w.])(?:map|map_from_arrays|map_from_entries|transform_keys)\\s*\\()|' ~ type
+        ~ '|[(),]|[^\'`"(),mMtTrRsSaA]+|.',
         without_comments(expression)
     ) -%}
     {%- set calls = [{'name': '', 'arguments': [], 'text': ''}] -%}
@@ -20,7 +21,8 @@
             {%- do calls.pop() -%}
             {%- set arguments = call.arguments + [call.text] -%}
             {#- Options of a function of Spark's are constants, and have to stand there as a map. -#}
-            {%- set are_options = calls[-1].text.rstrip().endswith(',') and calls | length > 1 and modules.re.search('(?i)\\b(?:from|to|schema_of)_(?:json|csv|xml)\\s*$', calls[-2].text) -%}
+            {%- set are_options = calls[-1].text.rstrip().endswith(',') and calls | length > 1
+                and modules.re.search('(?i)\\b(?:from|to|schema_of)_(?:json|csv|xml)\\s*$', calls[-2].text) -%}
             {%- set name = call.name[:-1] | trim | lower if not are_options else none -%}
             {%- set made = call.name ~ arguments | join(',') ~ ')' -%}
             {%- set keys = none -%}
@@ -32,9 +34,11 @@
             {%- elif name == 'map_from_entries' -%}
                 {#- Of an entry the first field is the key, whatever it is called. With an entry that is null there is no map. -#}
                 {%- set entries = 'cast(' ~ arguments[0] ~ ' as array<struct<key:string,value:string>>)' -%}
-                {%- set keys = 'if(exists(' ~ entries ~ ", _entry -> _entry is null), array(''), transform(" ~ entries ~ ', _entry -> _entry.key))' -%}
+                {%- set keys = 'if(exists(' ~ entries ~ ", _entry -> _entry is null), array(''), transform(" ~ entries
+                    ~ ', _entry -> _entry.key))' -%}
             {%- elif name == 'transform_keys' -%}
-                {%- set keys = 'zip_with(map_keys(' ~ arguments[0] ~ '), map_values(' ~ arguments[0] ~ '), ' ~ arguments[1:] | join(',') ~ ')' -%}
+                {%- set keys = 'zip_with(map_keys(' ~ arguments[0] ~ '), map_values(' ~ arguments[0] ~ '), ' ~ arguments[1:] | join(',')
+                    ~ ')' -%}
             {%- endif -%}
             {%- if keys is not none -%}
                 {%- set made = 'if(exists(' ~ keys ~ ", _key -> _key is null), raise_error('a key of a map is null'), " ~ made ~ ')' -%}

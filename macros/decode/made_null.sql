@@ -1,5 +1,8 @@
 {% macro made_null(column, fields) -%}
-    {#- What is to be said of a canonical column that an expression has made null: which, of what, and in which types; null for a field or path. -#}
+    {#-
+        What is to be said of a canonical column that an expression has made null: which, of what, and in which types; null for a field or
+        path.
+    -#}
     {%- if column not in tried_columns() -%}{%- do return('cast(null as string)') -%}{%- endif -%}
     {%- set names, types = [], [] -%}
     {%- for name in spoken_fields(fields, column) -%}
@@ -9,5 +12,8 @@
     {%- set said = sql_text('null, by ' ~ settings().written_columns[column]) -%}
     {%- if not names -%}{%- do return(said) -%}{%- endif -%}
     {%- set values = tried_text('to_json(struct(' ~ names | join(', ') ~ "), map('ignoreNullFields', 'false'))") -%}
-    {%- do return('concat(' ~ said ~ ", ', where ', coalesce(left(" ~ values ~ ", 200), 'nothing can be shown'), " ~ sql_text(', read as ' ~ types | join(', ') ~ ' (a value that does not fit is null: see raw_record)') ~ ')') -%}
+    {%- do return(
+        'concat(' ~ said ~ ", ', where ', coalesce(left(" ~ values ~ ", 200), 'nothing can be shown'), "
+        ~ sql_text(', read as ' ~ types | join(', ') ~ ' (a value that does not fit is null: see raw_record)') ~ ')'
+    ) -%}
 {%- endmacro %}

@@ -10,7 +10,9 @@
     {%- endif -%}
     {%- set conditions = [has_fraction('_json')] -%}
     {%- for name in names -%}
-        {%- do conditions.append('(record.' ~ quoted_name(name) ~ ' is null and contains(_lower, ' ~ sql_text(tojson(name | lower)) ~ '))') -%}
+        {%- do conditions.append(
+            '(record.' ~ quoted_name(name) ~ ' is null and contains(_lower, ' ~ sql_text(tojson(name | lower)) ~ '))'
+        ) -%}
     {%- endfor -%}
     {%- do return('not (' ~ has_mark('_json', '_lower') ~ ') and (' ~ conditions | join(' or ') ~ ')') -%}
 {%- endmacro %}

@@ -1,7 +1,7 @@
 {% macro parts_from_text(text) -%}
     {#-
-        The parts of a message from their JSON text, as SQL: structs of texts. Null where that is no list of objects. Between brackets, because
-        Spark forgives what follows a list: the empty one behind it makes two. Numbers are kept as they were sent.
+        The parts of a message from their JSON text, as SQL: structs of texts. Null where that is no list of objects. Between brackets,
+        because Spark forgives what follows a list: the empty one behind it makes two. Numbers are kept as they were sent.
     -#}
     {%- set has_numbers = numbers_to_mark(text) -%}
     case

@@ -2,7 +2,8 @@
     {#- What is to be said where Spark raised over the expression of a canonical column: which, and of what; null where it did not. -#}
     {%- set expression = settings().columns[column] -%}
     {%- set guarded = guarded_maps(expression) -%}
-    {%- set as_text = 'to_json(' ~ guarded ~ ')' if types[column] in ['map<string,string>', 'array'] else 'cast(' ~ guarded ~ ' as string)' -%}
+    {%- set as_text = 'to_json(' ~ guarded ~ ')' if types[column] in ['map<string,string>', 'array']
+        else 'cast(' ~ guarded ~ ' as string)' -%}
     {%- set names = [] -%}
     {%- for name in spoken_fields(fields, column) -%}{%- do names.append(quoted_name(name)) -%}{%- endfor -%}
     {#- Spark's message goes with the detail, so that of another record has to be another one. -#}
@@ -11,7 +12,8 @@
     {%- endif -%}
     {%- set said = sql_text(column ~ raised_over() ~ settings().written_columns[column]) -%}
     {%- if names -%}
-        {%- set said = said ~ " || coalesce(left(', where ' || " ~ tried_text('to_json(struct(' ~ names | join(', ') ~ '))') ~ ", 300), '')" -%}
+        {%- set said = said ~ " || coalesce(left(', where ' || " ~ tried_text('to_json(struct(' ~ names | join(', ') ~ '))')
+            ~ ", 300), '')" -%}
     {%- endif -%}
     {#- A map may also be there, and Spark unable to read again what it has written: a key of 50,000 characters. -#}
     {%- set has_raised = raises(as_text, or_gives=types[column] == 'map<string,string>') -%}

@@ -2,7 +2,8 @@
     {#-
         The fields, {name: type}, in types that expressions accept. Where Spark refuses one because of a type that was inferred (one text or
         fraction among whole numbers is enough, or one text among objects), its fields are tried as bigint, double, timestamp and
-        boolean: each alone, then all of them. Of an object those fields are tried that the expression names. What is none of the type is null.
+        boolean: each alone, then all of them. Of an object those fields are tried that the expression names. What is none of the type is
+        null.
     -#}
     {%- set addressed = addressed_fields(fields) -%}
     {%- if not execute or reads_rows() or columns_problem(addressed, fields) is none -%}
@@ -20,7 +21,9 @@
                     {%- for name in names -%}
                         {%- do others.update({name: with_leaves(settled[name], paths_within(expression, name), type)}) -%}
                     {%- endfor -%}
-                    {%- if others != settled and query_error('select ' ~ expression ~ ' from ' ~ spoken_record(others, column)) is none -%}{%- set found.fields = others -%}{%- endif -%}
+                    {%- if others != settled and query_error('select ' ~ expression ~ ' from ' ~ spoken_record(others, column)) is none -%}
+                        {%- set found.fields = others -%}
+                    {%- endif -%}
                 {%- endfor -%}
             {%- endfor -%}
             {%- do settled.update(found.fields or {}) -%}

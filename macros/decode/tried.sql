@@ -1,7 +1,7 @@
 {% macro tried(expression, type='string') -%}
     {#-
-        An expression of resequencer__columns as a text, a timestamp, a map of texts or (`array`) JSON, and null where Spark raises over it: it has no
-        `try` for every expression, but those it has catch what their arguments raise. In a `case` without `else`, under a
+        An expression of resequencer__columns as a text, a timestamp, a map of texts or (`array`) JSON, and null where Spark raises over
+        it: it has no `try` for every expression, but those it has catch what their arguments raise. In a `case` without `else`, under a
         condition that Spark cannot know: what two expressions have in common would else be computed once, before both.
     -#}
     case

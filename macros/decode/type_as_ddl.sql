@@ -17,7 +17,9 @@
     {%- elif type.name == 'decimal' -%}
         {%- do return('decimal(' ~ type.precision ~ ',' ~ type.scale ~ ')') -%}
     {%- elif type.name == 'interval' -%}
-        {%- do return('interval ' ~ type.start_unit ~ (' to ' ~ type.end_unit if type.get('end_unit', type.start_unit) != type.start_unit else '')) -%}
+        {%- do return(
+            'interval ' ~ type.start_unit ~ (' to ' ~ type.end_unit if type.get('end_unit', type.start_unit) != type.start_unit else '')
+        ) -%}
     {%- elif type.name in ['varchar', 'char'] -%}
         {%- do return('string') -%}
     {%- endif -%}

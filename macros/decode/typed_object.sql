@@ -1,7 +1,7 @@
 {% macro typed_object(text, type) -%}
     {#-
-        An object or list in the type that it has in expressions, from its text. Spark reads it at once. What that would change or miss, as in
-        a record (needs_exact_reading), is read once more, name by name: a number with a fraction or an exponent, which can be a
+        An object or list in the type that it has in expressions, from its text. Spark reads it at once. What that would change or miss,
+        as in a record (needs_exact_reading), is read once more, name by name: a number with a fraction or an exponent, which can be a
         whole one, and a name that differs in case only.
     -#}
     {%- set as_read = ', ' ~ sql_text('v ' ~ type) ~ ', ' ~ json_options() ~ ').v' -%}

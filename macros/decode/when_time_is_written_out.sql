@@ -1,13 +1,14 @@
 {% macro when_time_is_written_out(text) -%}
     {#-
-        The arm of a `case` that reads times as people and programs write them: with slashes, month names, AM and PM, or a note behind the zone.
-        Each step rewrites the text towards ISO 8601. A step looks a month or an hour up in a table that is appended to the text behind a #.
-        A wrong day of the week makes the time null.
+        The arm of a `case` that reads times as people and programs write them: with slashes, month names, AM and PM, or a note behind the
+        zone. Each step rewrites the text towards ISO 8601. A step looks a month or an hour up in a table that is appended to the text
+        behind a #. A wrong day of the week makes the time null.
     -#}
     {%- set month = '(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(?:uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?[.]?' -%}
     {%- set day = '(\\d\\d?)(?:st|nd|rd|th|[.])?' -%}
     {%- set months = '#jan1feb2mar3apr4may5jun6jul7aug8sep9oct10nov11dec12' -%}
-    {%- set hours = '#,12a0,12p12' ~ ',1a1,2a2,3a3,4a4,5a5,6a6,7a7,8a8,9a9,10a10,11a11' ~ ',1p13,2p14,3p15,4p16,5p17,6p18,7p19,8p20,9p21,10p22,11p23' -%}
+    {%- set hours = '#,12a0,12p12' ~ ',1a1,2a2,3a3,4a4,5a5,6a6,7a7,8a8,9a9,10a10,11a11'
+        ~ ',1p13,2p14,3p15,4p16,5p17,6p18,7p19,8p20,9p21,10p22,11p23' -%}
     {%- set date_steps = [
         ('^\\s*(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? *)?|\\s+(?=#)', ''),
         ('^([a-z.]+) +(\\d\\d?) (\\d+:.*) (\\d{4})#', '$1 $2 $4 $3#'),

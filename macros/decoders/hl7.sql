@@ -3,12 +3,15 @@
         What stands at an address of an HL7 v2 message, as SQL of a text: MSH-13, PID-3.1, PID-3(2).4.1, OBX(2)-5. Null where nothing stands
         there, and of what is no HL7. A message says itself by which characters its parts are separated, in MSH-1 and MSH-2.
 
-        Names in the SQL are letters and blanks are left out, as a decoder has it a dozen times and a metastore in Derby holds 32,700 characters of a view:
-        `_gs` the segments, `_g` one of them, `_h` the header, `_s` its separators (MSH-1, then MSH-2), `_v` the value. `message` is outside of all.
+        Names in the SQL are letters and blanks are left out, as a decoder has it a dozen times and a metastore in Derby holds 32,700
+        characters of a view: `_gs` the segments, `_g` one of them, `_h` the header, `_s` its separators (MSH-1, then MSH-2), `_v` the
+        value. `message` is outside of all.
     -#}
     {%- set place = hl7_address(address) -%}
     {%- set is_header = place.segment in ['MSH', 'FHS', 'BHS'] -%}
-    {%- set signs = {'field': 'left(_s, 1)', 'component': 'substr(_s, 2, 1)', 'repetition': 'substr(_s, 3, 1)', 'subcomponent': 'substr(_s, 5, 1)'} -%}
+    {%- set signs = {
+        'field': 'left(_s, 1)', 'component': 'substr(_s, 2, 1)', 'repetition': 'substr(_s, 3, 1)', 'subcomponent': 'substr(_s, 5, 1)'
+    } -%}
 
     {#- Of several headers (a batch that was not split) each has its own separators. -#}
     {%- set headers = sql_text('^' ~ (place.segment if is_header else '(?:MSH|FHS|BHS)') ~ '[^A-Za-z0-9\\s]') -%}

@@ -1,9 +1,9 @@
 {% macro hl7_unescaped() -%}
     {#-
-        `_v`, a value of HL7, without its escape sequences, as SQL within that of `hl7`: \F\ \S\ \T\ \R\ \E\ \P\ are the separators, \X…\ bytes in
-        hexadecimal; \H\, \.br\ and what else says how to show it stay. So does a value with separators in it: behind an escape they would look
-        like those between its parts. Between two escape characters `_e` stands a sequence, so every other part `_p` of the value is one (`_n` counts
-        the parts `_ps`); one that does not end is none.
+        `_v`, a value of HL7, without its escape sequences, as SQL within that of `hl7`: \F\ \S\ \T\ \R\ \E\ \P\ are the separators, \X…\
+        bytes in hexadecimal; \H\, \.br\ and what else says how to show it stay. So does a value with separators in it: behind an escape
+        they would look like those between its parts. Between two escape characters `_e` stands a sequence, so every other part `_p` of
+        the value is one (`_n` counts the parts `_ps`); one that does not end is none.
     -#}
     {%- set part -%}
         case
@@ -19,7 +19,9 @@
     {%- set whole -%}
         case
             when _e = '' or not contains(_v, _e) or translate(_v, substr(_s, 2, 2) || substr(_s, 5, 1), '') <> _v then _v
-            else {{ with_value('_ps', "split(_v, concat('\\\\Q', _e, '\\\\E'))", 'array_join(transform(_ps, (_p, _n) -> ' ~ part ~ "), '')") }}
+            else {{
+                 with_value('_ps', "split(_v, concat('\\\\Q', _e, '\\\\E'))", 'array_join(transform(_ps, (_p, _n) -> ' ~ part ~ "), '')") 
+            }}
         end
     {%- endset -%}
     {%- do return(with_value('_e', 'substr(_s, 4, 1)', whole.split() | join(' ')) | replace(', ', ',') | replace(' || ', '||')) -%}

@@ -1,10 +1,12 @@
 {% macro service_bus(name, message='_raw') -%}
     {#-
-        A property of an Azure Service Bus message in JSON, as SQL of a text: of the message itself (SequenceNumber, SessionId, EnqueuedTimeUtc …), else of its
-        user; `sys.` and `user.` say which. `body`, and `properties`: all of its user, as JSON. Null where it is missing.
-        With subscriptions or forwarding, `properties` also has the system properties that filters read, such as sys.To.
+        A property of an Azure Service Bus message in JSON, as SQL of a text: of the message itself (SequenceNumber, SessionId,
+        EnqueuedTimeUtc …), else of its user; `sys.` and `user.` say which. `body`, and `properties`: all of its user, as JSON. Null where
+        it is missing. With subscriptions or forwarding, `properties` also has the system properties that filters read, such as sys.To.
     -#}
-    {%- set places = ['brokerproperties', 'systemproperties', 'properties', 'messageannotations', 'annotations', 'bindingdata', 'triggermetadata'] -%}
+    {%- set places = [
+        'brokerproperties', 'systemproperties', 'properties', 'messageannotations', 'annotations', 'bindingdata', 'triggermetadata'
+    ] -%}
     {%- set of_user = ['applicationproperties', 'userproperties', 'customproperties', 'properties'] -%}
     {#- What SDKs, connectors and AMQP call otherwise, by the name that REST and the oldest SDK have. -#}
     {%- set also = {
@@ -35,7 +37,11 @@
     {%- elif scope == 'user' or (scope == '' and own not in system_properties()) -%}
         {%- set found = message_property(bare, of_user) -%}
     {%- elif own not in system_properties() -%}
-        {%- do setting_error('service_bus(' ~ name | tojson ~ ')', 'is no property of the message itself', 'one of ' ~ system_properties().values() | map(attribute='name') | sort | join(', ')) -%}
+        {%- do setting_error(
+            'service_bus(' ~ name | tojson ~ ')',
+            'is no property of the message itself',
+            'one of ' ~ system_properties().values() | map(attribute='name') | sort | join(', ')
+        ) -%}
     {%- elif modules.re.search('^(enqueuedtime|scheduledenqueuetime|lockeduntil|expiresat)', own) -%}
         {%- set found = message_time(message_field(names, places)) -%}
     {%- else -%}

@@ -1,7 +1,7 @@
 {% macro with_system_properties(of_user, places, also) -%}
     {#-
-        The properties of a Service Bus message's user (SQL of JSON), and those of its system properties that no column holds, named like sys.To.
-        One that is not set is empty if the user has a property of its name, so that no filter takes that instead.
+        The properties of a Service Bus message's user (SQL of JSON), and those of its system properties that no column holds, named like
+        sys.To. One that is not set is empty if the user has a property of its name, so that no filter takes that instead.
     -#}
     {%- set names = [] -%}
     {%- for plain, property in system_properties().items() if property.column is none -%}
@@ -10,9 +10,11 @@
         {%- do names.append('array' ~ sql_texts([property.name] + spellings | unique | list)) -%}
     {%- endfor -%}
     {%- set fields = 'flatten(transform(concat(array(_json), ' ~ message_maps(places) ~ '), _map -> map_entries(_map)))' -%}
-    {%- set own = 'get(filter(_fields, _field -> _field.value is not null and array_contains(_names, ' ~ _plain_name('_field.key') ~ ')), 0).value' -%}
+    {%- set own = 'get(filter(_fields, _field -> _field.value is not null and array_contains(_names, ' ~ _plain_name('_field.key')
+        ~ ')), 0).value' -%}
     {%- set shadowed = "if(exists(map_keys(_user), _key -> lower(_key) = lower(_names[0])), '', null)" -%}
-    {%- set entries = 'transform(array(' ~ names | join(', ') ~ "), _names -> struct('sys.' || _names[0], coalesce(" ~ with_value('_own', own, as_sent('_own')) ~ ', ' ~ shadowed ~ ')))' -%}
+    {%- set entries = 'transform(array(' ~ names | join(', ') ~ "), _names -> struct('sys.' || _names[0], coalesce("
+        ~ with_value('_own', own, as_sent('_own')) ~ ', ' ~ shadowed ~ ')))' -%}
     {%- set all = 'map_concat(_user, map_filter(map_from_entries(' ~ entries ~ '), (_key, _value) -> _value is not null))' -%}
     {%- set user = "from_json(coalesce(" ~ of_user ~ ", '{}'), 'map<string,string>')" -%}
     {%- do return("nullif(to_json(" ~ with_value('_fields', fields, with_value('_user', user, all)) ~ "), '{}')") -%}

@@ -7,7 +7,8 @@
     {%- set is_due = "status <> 'given_up' and next_attempt_us <= clock_us" -%}
     {%- set is_asked = 'is_missing and ' ~ is_due ~ ' and attempt < ' ~ settings().resend.attempts -%}
     {%- set columns = {
-        'request_id': 'case when is_new then concat(\'resend-\', sha2(to_json(struct(ruleset, sequence_id, epoch, chunk, clock_us)), 256)) else request_id end',
+        'request_id': 'case when is_new then concat(\'resend-\', sha2(to_json(struct(ruleset, sequence_id, epoch, chunk, clock_us)),'
+        ' 256)) else request_id end',
         'ruleset': 'ruleset',
         'sequence_id': 'sequence_id',
         'epoch': 'epoch',
@@ -20,10 +21,12 @@
             ~ " when reported_us is not null then 'sent' else status end",
         'requested_us': 'case when is_new then clock_us else requested_us end',
         'attempted_us': 'case when is_new or (' ~ is_asked ~ ') then clock_us else attempted_us end',
-        'next_attempt_us': 'case when is_new then clock_us + ' ~ resend_wait_us('1') ~ ' when ' ~ is_asked ~ ' then clock_us + ' ~ resend_wait_us('attempt + 1')
+        'next_attempt_us': 'case when is_new then clock_us + ' ~ resend_wait_us('1') ~ ' when ' ~ is_asked ~ ' then clock_us + '
+            ~ resend_wait_us('attempt + 1')
             ~ ' when is_missing and not (' ~ is_due ~ ') then next_attempt_us end',
         'sent_us': 'case when not is_new then coalesce(reported_us, sent_us) end',
-        'settled_us': 'case when not is_new then coalesce(settled_us, case when not is_missing or (' ~ is_due ~ ' and not (' ~ is_asked ~ ')) then clock_us end) end',
+        'settled_us': 'case when not is_new then coalesce(settled_us, case when not is_missing or (' ~ is_due ~ ' and not (' ~ is_asked
+            ~ ')) then clock_us end) end',
         'disposition': "case when is_new or is_missing then 'open' else 'settled' end",
         'run_group': 'cast(case when is_new or is_missing then 0 else ' ~ run.number ~ ' end as bigint)',
     } -%}

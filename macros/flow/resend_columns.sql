@@ -1,5 +1,8 @@
 {% macro resend_columns() -%}
-    {#- The columns of the requests as they are stored, and their types; the partition columns last. Numbers as they are ordered, times in microseconds since 1970. -#}
+    {#-
+        The columns of the requests as they are stored, and their types; the partition columns last. Numbers as they are ordered, times in
+        microseconds since 1970.
+    -#}
     {%- do return({
         'request_id': 'string',
         'ruleset': 'string',

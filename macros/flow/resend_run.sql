@@ -18,7 +18,8 @@
     } -%}
     {%- if requests is not none -%}
         {%- set before = run_query(
-            'select cast(run_number as string), cast(ledger_batch as string) from ' ~ requests ~ " where disposition = 'open' and request_id is null"
+            'select cast(run_number as string), cast(ledger_batch as string) from ' ~ requests
+            ~ " where disposition = 'open' and request_id is null"
         ).rows -%}
         {%- if before -%}
             {%- do run.update({'number': before[0][0] | int + 1, 'seen': before[0][1] | int}) -%}

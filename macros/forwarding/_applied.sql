@@ -12,12 +12,22 @@
             {%- set kinds = [right.kind] if left is none else [left.kind, right.kind] -%}
             {%- if sign in ['and', 'or', 'not'] -%}
                 {%- if kinds | reject('equalto', 'condition') | list -%}
-                    {%- do _forwarding_error(source, operator.at, sign | upper ~ ' is for conditions', "comparisons such as name = 'x', EXISTS(name), name = TRUE") -%}
+                    {%- do _forwarding_error(
+                        source,
+                        operator.at,
+                        sign | upper ~ ' is for conditions',
+                        "comparisons such as name = 'x', EXISTS(name), name = TRUE"
+                    ) -%}
                 {%- endif -%}
                 {%- set before = left.sql ~ ' ' if left is not none else '' -%}
                 {%- set node = {'kind': 'condition', 'sql': '(' ~ before ~ sign ~ ' ' ~ right.sql ~ ')'} -%}
             {%- elif 'condition' in kinds or left.kind == 'pattern' or (right.kind == 'pattern' and not sign.endswith('like')) -%}
-                {%- do _forwarding_error(source, operator.at, sign | upper ~ ' is for values', 'properties, constants and what is calculated from them; ESCAPE once, and only behind a LIKE') -%}
+                {%- do _forwarding_error(
+                    source,
+                    operator.at,
+                    sign | upper ~ ' is for values',
+                    'properties, constants and what is calculated from them; ESCAPE once, and only behind a LIKE'
+                ) -%}
             {%- elif sign == 'escape' -%}
                 {%- if right.constant | default('') | length != 1 -%}
                     {%- do _forwarding_error(source, operator.at, 'ESCAPE needs one sign', "a text of one sign, such as '\\'") -%}

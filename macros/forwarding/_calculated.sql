@@ -15,7 +15,10 @@
     {%- if left.whole is not none and right.whole is not none -%}
         {%- if sign == '/' -%}
             {#- The lowest bigint divided by -1 is none. -#}
-            {%- do number.update({'whole': '(case when ' ~ right.whole ~ ' = -1 then try_subtract(0, ' ~ left.whole ~ ') else ' ~ left.whole ~ ' div nullif(' ~ right.whole ~ ', 0) end)'}) -%}
+            {%- do number.update({
+                'whole': '(case when ' ~ right.whole ~ ' = -1 then try_subtract(0, ' ~ left.whole ~ ') else ' ~ left.whole
+                    ~ ' div nullif(' ~ right.whole ~ ', 0) end)'
+            }) -%}
         {%- elif sign == '%' -%}
             {%- do number.update({'whole': '(' ~ left.whole ~ ' % nullif(' ~ right.whole ~ ', 0))'}) -%}
         {%- else -%}

@@ -14,7 +14,9 @@
         {%- set values = [] -%}
         {%- for node in [left, right] -%}
             {%- set word = 'lower(trim(' ~ node.sql ~ '))' -%}
-            {%- do values.append(node.sql if node.kind == 'boolean' else 'case ' ~ word ~ " when 'true' then true when 'false' then false end") -%}
+            {%- do values.append(
+                node.sql if node.kind == 'boolean' else 'case ' ~ word ~ " when 'true' then true when 'false' then false end"
+            ) -%}
         {%- endfor -%}
         {%- set sql = values | join(' ' ~ sign ~ ' ') -%}
     {%- elif others == ['time'] -%}

@@ -5,7 +5,11 @@
         has them, or one template, SessionId = {A}_{B}.
     -#}
     {%- if value is not string or not value.strip() -%}
-        {%- do setting_error(setting, 'is ' ~ ('missing' if value is none else value | tojson), 'SessionId = {SessionName}_{TransactionId}, or SET and REMOVE such as SET sys.SessionId = SessionName + TransactionId') -%}
+        {%- do setting_error(
+            setting,
+            'is ' ~ ('missing' if value is none else value | tojson),
+            'SessionId = {SessionName}_{TransactionId}, or SET and REMOVE such as SET sys.SessionId = SessionName + TransactionId'
+        ) -%}
     {%- endif -%}
     {%- set source = {'setting': setting, 'text': value, 'prefix': 'message.', 'used': []} -%}
     {%- set statements = [] -%}
@@ -19,7 +23,12 @@
             {%- if token.kind == 'property' and not token.scope and not token.is_quoted and token.name | lower in ['set', 'remove'] -%}
                 {%- do chunks.append([token]) -%}
             {%- elif not chunks -%}
-                {%- do _forwarding_error(source, token.at, 'a statement begins with SET or REMOVE', 'SET sys.SessionId = SessionName + TransactionId; or without SET a template, SessionId = {SessionName}_{TransactionId}') -%}
+                {%- do _forwarding_error(
+                    source,
+                    token.at,
+                    'a statement begins with SET or REMOVE',
+                    'SET sys.SessionId = SessionName + TransactionId; or without SET a template, SessionId = {SessionName}_{TransactionId}'
+                ) -%}
             {%- else -%}
                 {%- do chunks[-1].append(token) -%}
             {%- endif -%}
@@ -30,18 +39,35 @@
             {%- set after = (chunk[-1].at if ends else chunks[loop.index][0].at if not loop.last else value | length) -%}
             {%- set is_set = chunk[0].name | lower == 'set' -%}
             {%- if not words or words[0].kind != 'property' -%}
-                {%- do _forwarding_error(source, words[0].at if words else after, 'the name of a property is missing', chunk[0].name | upper ~ ' name, or ' ~ chunk[0].name | upper ~ ' sys.SessionId') -%}
+                {%- do _forwarding_error(
+                    source,
+                    words[0].at if words else after,
+                    'the name of a property is missing',
+                    chunk[0].name | upper ~ ' name, or ' ~ chunk[0].name | upper ~ ' sys.SessionId'
+                ) -%}
             {%- elif is_set and (words | length < 2 or words[1].text != '=') -%}
-                {%- do _forwarding_error(source, words[1].at if words | length > 1 else after, 'an = is missing', 'SET ' ~ words[0].text ~ ' = a value') -%}
+                {%- do _forwarding_error(
+                    source, words[1].at if words | length > 1 else after, 'an = is missing', 'SET ' ~ words[0].text ~ ' = a value'
+                ) -%}
             {%- elif is_set and words | length == 2 -%}
-                {%- do _forwarding_error(source, after, 'a value is missing', 'SET ' ~ words[0].text ~ " = a property, a constant such as 'x', 1, TRUE, or what is calculated from them") -%}
+                {%- do _forwarding_error(
+                    source,
+                    after,
+                    'a value is missing',
+                    'SET ' ~ words[0].text ~ " = a property, a constant such as 'x', 1, TRUE, or what is calculated from them"
+                ) -%}
             {%- elif not is_set and words | length > 1 -%}
                 {%- do _forwarding_error(source, words[1].at, 'REMOVE takes nothing but a name', 'SET, REMOVE or the end of the text') -%}
             {%- endif -%}
             {%- do source.update({'used': []}) -%}
             {%- set node = _forwarding_node(source, words[2:]) if is_set else none -%}
             {%- if node is not none and node.kind in ['condition', 'pattern'] -%}
-                {%- do _forwarding_error(source, words[2].at, 'this is a condition and no value', "a property, a constant such as 'x', 1, TRUE, or what is calculated from them") -%}
+                {%- do _forwarding_error(
+                    source,
+                    words[2].at,
+                    'this is a condition and no value',
+                    "a property, a constant such as 'x', 1, TRUE, or what is calculated from them"
+                ) -%}
             {%- endif -%}
             {%- do statements.append(_forwarding_statement(source, words[0], node)) -%}
         {%- endfor -%}

@@ -22,7 +22,9 @@
             {%- elif token.kind == 'number' -%}
                 {%- set is_whole = modules.re.fullmatch('[0-9]+', token.text) -%}
                 {%- if is_whole and token.text | int > 9223372036854775807 -%}
-                    {%- do _forwarding_error(source, token.at, 'this whole number is too large', 'up to 9223372036854775807; with a point it is a double') -%}
+                    {%- do _forwarding_error(
+                        source, token.at, 'this whole number is too large', 'up to 9223372036854775807; with a point it is a double'
+                    ) -%}
                 {%- endif -%}
                 {%- do nodes.append({
                     'kind': 'number',
@@ -36,7 +38,12 @@
             {%- elif token.kind == 'function' -%}
                 {%- set name = sign.rstrip(' (') -%}
                 {%- if name == 'newid' -%}
-                    {%- do _forwarding_error(source, token.at, 'newid() gives another value each time, and the same messages must give the same result in every run', 'sys.MessageId, or another property') -%}
+                    {%- do _forwarding_error(
+                        source,
+                        token.at,
+                        'newid() gives another value each time, and the same messages must give the same result in every run',
+                        'sys.MessageId, or another property'
+                    ) -%}
                 {%- elif name not in ['exists', 'property', 'p'] -%}
                     {%- do _forwarding_error(source, token.at, 'there is no function ' ~ name, 'EXISTS(name), property(text), p(text)') -%}
                 {%- endif -%}
@@ -44,7 +51,12 @@
             {%- elif sign in ['(', 'not', '+', '-'] -%}
                 {%- do operators.append({'sign': sign, 'binds': {'(': -1, 'not': 3}.get(sign, 8), 'at': token.at, 'is_prefix': true}) -%}
             {%- else -%}
-                {%- do _forwarding_error(source, token.at, 'a value is missing before this', "a property, a constant such as 'x', 1, TRUE, or an expression in parentheses") -%}
+                {%- do _forwarding_error(
+                    source,
+                    token.at,
+                    'a value is missing before this',
+                    "a property, a constant such as 'x', 1, TRUE, or an expression in parentheses"
+                ) -%}
             {%- endif -%}
         {%- elif sign in binds and sign != 'not' and token.kind in ['operator', 'like', 'word'] -%}
             {%- do _applied(source, nodes, operators, binds[sign]) -%}
@@ -66,16 +78,22 @@
         {%- elif sign in [',', ')'] -%}
             {%- do _applied(source, nodes, operators, 0) -%}
             {%- if not operators or (sign == ',' and operators[-1].sign != 'in') -%}
-                {%- do _forwarding_error(source, token.at, 'there is no parenthesis that this belongs to', 'as many ( as ), and commas only in the list of an IN') -%}
+                {%- do _forwarding_error(
+                    source, token.at, 'there is no parenthesis that this belongs to', 'as many ( as ), and commas only in the list of an IN'
+                ) -%}
             {%- endif -%}
             {%- set open = operators[-1] -%}
             {%- set node = nodes[-1] -%}
             {%- if open.sign != '(' and (node.kind in ['condition', 'pattern'] or (open.left or {}).kind in ['condition', 'pattern']) -%}
-                {%- do _forwarding_error(source, open.at, open.sign | upper ~ ' is for values', 'properties, constants and what is calculated from them') -%}
+                {%- do _forwarding_error(
+                    source, open.at, open.sign | upper ~ ' is for values', 'properties, constants and what is calculated from them'
+                ) -%}
             {%- elif open.sign == 'in' -%}
                 {%- do open.choices.append(_compared('=', open.left, nodes.pop()).sql) -%}
                 {%- if sign == ')' -%}
-                    {%- do nodes.append({'kind': 'condition', 'sql': '(' ~ ('not ' if open.is_not) ~ '(' ~ open.choices | join(' or ') ~ '))'}) -%}
+                    {%- do nodes.append({
+                        'kind': 'condition', 'sql': '(' ~ ('not ' if open.is_not) ~ '(' ~ open.choices | join(' or ') ~ '))'
+                    }) -%}
                 {%- endif -%}
             {%- elif open.sign == 'exists' -%}
                 {%- if not node.name -%}
@@ -84,7 +102,12 @@
                 {%- do nodes.append({'kind': 'condition', 'sql': nodes.pop().exists}) -%}
             {%- elif open.sign == 'property' -%}
                 {%- if node.kind not in ['property', 'text'] -%}
-                    {%- do _forwarding_error(source, open.at, 'the name of a property is a text', "property('name'), or the text that a property holds: property(name)") -%}
+                    {%- do _forwarding_error(
+                        source,
+                        open.at,
+                        'the name of a property is a text',
+                        "property('name'), or the text that a property holds: property(name)"
+                    ) -%}
                 {%- endif -%}
                 {%- do nodes.append({'kind': 'property', 'sql': property_by_name(nodes.pop().sql, source.prefix ~ 'properties')}) -%}
             {%- endif -%}
@@ -94,11 +117,18 @@
                 {%- do operators.pop() -%}
             {%- endif -%}
         {%- else -%}
-            {%- do _forwarding_error(source, token.at, 'an operator is missing before this', 'AND, OR, a comparison, LIKE, IN, IS NULL or one of + - * / %') -%}
+            {%- do _forwarding_error(
+                source, token.at, 'an operator is missing before this', 'AND, OR, a comparison, LIKE, IN, IS NULL or one of + - * / %'
+            ) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- if not state.has_value -%}
-        {%- do _forwarding_error(source, tokens[-1].at + tokens[-1].text | length, 'a value is missing', "a property, a constant such as 'x', 1, TRUE, or an expression in parentheses") -%}
+        {%- do _forwarding_error(
+            source,
+            tokens[-1].at + tokens[-1].text | length,
+            'a value is missing',
+            "a property, a constant such as 'x', 1, TRUE, or an expression in parentheses"
+        ) -%}
     {%- endif -%}
     {%- do _applied(source, nodes, operators, 0) -%}
     {%- if operators -%}

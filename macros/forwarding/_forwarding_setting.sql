@@ -4,7 +4,8 @@
         (`_forwarding_action`)}.
     -#}
     {%- set setting = 'resequencer__forwarding' -%}
-    {%- set example = '{name: sessions, from: [Topic1, Topic2], filter: EXISTS(SessionName), set: "SessionId = {SessionName}_{TransactionId}"}' -%}
+    {%- set example = '{name: sessions, from: [Topic1, Topic2], filter: EXISTS(SessionName), set: "SessionId ='
+    ' {SessionName}_{TransactionId}"}' -%}
     {%- if value is not none and (value is string or value is mapping or value is not iterable) -%}
         {%- do setting_error(setting, 'is not a list of rules', 'a list such as [' ~ example ~ ']; left out, nothing is forwarded') -%}
     {%- endif -%}
@@ -25,7 +26,11 @@
         {%- endfor -%}
         {%- set entities = [entry['from']] if entry.get('from') is string else entry.get('from') -%}
         {%- if 'from' in entry and (entities is mapping or entities is not iterable or not entities) -%}
-            {%- do setting_error(place ~ '.from', 'is ' ~ entry['from'] | tojson, 'an entity or a list of them, such as [Topic1, Topic2]; left out, the rule is for all') -%}
+            {%- do setting_error(
+                place ~ '.from',
+                'is ' ~ entry['from'] | tojson,
+                'an entity or a list of them, such as [Topic1, Topic2]; left out, the rule is for all'
+            ) -%}
         {%- endif -%}
         {%- for entity in entities or [] -%}
             {%- if entity is not string or not entity -%}

@@ -6,7 +6,8 @@
     {%- if not system.is_settable -%}
         {%- do _forwarding_error(
             source, target.at, property.name ~ ' cannot be set: messages are told apart and ordered by it, or it is for the broker to say',
-            'a property of your own, or sys. and one of ' ~ system_properties().values() | selectattr('is_settable') | map(attribute='name') | join(', ')
+            'a property of your own, or sys. and one of '
+            ~ system_properties().values() | selectattr('is_settable') | map(attribute='name') | join(', ')
         ) -%}
     {%- endif -%}
     {%- do return({

@@ -13,7 +13,9 @@
         {%- elif '{' in part or '}' in part -%}
             {%- do _forwarding_error(source, place.at, 'there is a brace without its other one, or without a name', remedy) -%}
         {%- elif ';' in part -%}
-            {%- do _forwarding_error(source, place.at, 'a template is the whole action', remedy ~ '; more than one statement with SET and REMOVE') -%}
+            {%- do _forwarding_error(
+                source, place.at, 'a template is the whole action', remedy ~ '; more than one statement with SET and REMOVE'
+            ) -%}
         {%- elif part -%}
             {%- do parts.append(sql_text(part)) -%}
         {%- endif -%}

@@ -21,16 +21,36 @@
         {%- set token = {'kind': match.lastgroup, 'text': match.group(), 'at': match.start()} -%}
         {%- if token.kind == 'wrong' -%}
             {%- if token.text in ["'", '"', '['] -%}
-                {%- do _forwarding_error(source, token.at, 'what begins here has no end, or nothing in it', "'text', [name] or \"name\"; within them their last sign stands twice") -%}
+                {%- do _forwarding_error(
+                    source,
+                    token.at,
+                    'what begins here has no end, or nothing in it',
+                    "'text', [name] or \"name\"; within them their last sign stands twice"
+                ) -%}
             {%- elif token.text == '@' -%}
                 {%- do _forwarding_error(source, token.at, 'there are no parameters', 'the value itself') -%}
             {%- elif token.text in ['{', '}'] -%}
-                {%- do _forwarding_error(source, token.at, 'braces are for an action without SET', 'SessionId = {property}_{property}; or SET sys.SessionId = property + property') -%}
+                {%- do _forwarding_error(
+                    source,
+                    token.at,
+                    'braces are for an action without SET',
+                    'SessionId = {property}_{property}; or SET sys.SessionId = property + property'
+                ) -%}
             {%- endif -%}
-            {%- do _forwarding_error(source, token.at, 'this sign means nothing here', 'values, operators and parentheses; a name with other signs than letters, digits and _ as [name]') -%}
+            {%- do _forwarding_error(
+                source,
+                token.at,
+                'this sign means nothing here',
+                'values, operators and parentheses; a name with other signs than letters, digits and _ as [name]'
+            ) -%}
         {%- elif token.kind == 'property' -%}
             {%- if match.group('regular') and match.group('regular') | lower in reserved -%}
-                {%- do _forwarding_error(source, match.start('regular'), 'a property cannot be called ' ~ match.group('regular') ~ ' like that', '[' ~ match.group('regular') ~ ']') -%}
+                {%- do _forwarding_error(
+                    source,
+                    match.start('regular'),
+                    'a property cannot be called ' ~ match.group('regular') ~ ' like that',
+                    '[' ~ match.group('regular') ~ ']'
+                ) -%}
             {%- endif -%}
             {%- do token.update({
                 'scope': match.group('scope'),

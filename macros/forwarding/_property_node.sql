@@ -6,7 +6,12 @@
     -#}
     {%- set scope = (scope or 'user') | lower -%}
     {%- if scope not in ['sys', 'user'] -%}
-        {%- do _forwarding_error(source, at, 'there is no scope ' ~ scope, 'sys.name for what Service Bus knows of a message, user.name or name for its properties; a name with a dot in it as [name]') -%}
+        {%- do _forwarding_error(
+            source,
+            at,
+            'there is no scope ' ~ scope,
+            'sys.name for what Service Bus knows of a message, user.name or name for its properties; a name with a dot in it as [name]'
+        ) -%}
     {%- endif -%}
     {%- set known = system_properties() -%}
     {%- if scope == 'sys' and name | lower not in known -%}

@@ -5,15 +5,21 @@
         before it gives: as expressions put into one another, or as views one on the other that Spark merges, what
         reads a property twice would double with each statement.
     -#}
-    {%- set made = namespace(sql="named_struct('sequence_id', sequence_id, 'message_type', message_type, 'properties', properties, 'problem', cast(null as string))") -%}
+    {%- set made = namespace(
+        sql="named_struct('sequence_id', sequence_id, 'message_type', message_type, 'properties', properties, 'problem', cast(null"
+        " as string))"
+    ) -%}
     {%- for statement in rule.statements -%}
         {%- set fields = {} -%}
-        {%- for field in ['sequence_id', 'message_type', 'properties', 'problem'] -%}{%- do fields.update({field: 'message.' ~ field}) -%}{%- endfor -%}
+        {%- for field in ['sequence_id', 'message_type', 'properties', 'problem'] -%}
+            {%- do fields.update({field: 'message.' ~ field}) -%}
+        {%- endfor -%}
         {%- if statement.column == 'properties' -%}
             {%- set name = sql_text(statement.name) -%}
             {%- do fields.update({
                 'properties': 'map_concat(map_filter(coalesce(message.properties, cast(map() as map<string, string>)),'
-                    ~ ' (name, value) -> lower(name) <> lower(' ~ name ~ ') and name <> ' ~ sql_text(statement.shown) ~ '), map_filter(map(' ~ name ~ ', ' ~ statement.sql
+                    ~ ' (name, value) -> lower(name) <> lower(' ~ name ~ ') and name <> ' ~ sql_text(statement.shown) ~ '), map_filter(map('
+                    ~ name ~ ', ' ~ statement.sql
                     ~ '), (name, value) -> value is not null))',
             }) -%}
         {%- else -%}

@@ -1,5 +1,8 @@
 {% macro _glob_pattern(glob) -%}
-    {#- A Hadoop glob as a regular expression that begins with a slash, or '' for no glob. A wildcard matches no hidden name, as in a shell. -#}
+    {#-
+        A Hadoop glob as a regular expression that begins with a slash, or '' for no glob. A wildcard matches no hidden name, as in a
+        shell.
+    -#}
     {%- set visible = '(?!(?<=/)[_.])' -%}
     {%- set meanings = {'*': visible ~ '[^/]*', '?': visible ~ '[^/]', '{': '(?:', '}': ')'} -%}
     {%- set parts = [] -%}

@@ -8,7 +8,9 @@
     {%- set problem = query_error('select path from ' ~ landing_relation('binaryFile', absent)) -%}
     {%- set found = modules.re.search('([A-Za-z][\\w+.-]*):(?://[^/]*)?(/.*)?/' ~ name, problem or '') -%}
     {%- if not found -%}
-        {%- do setting_error(landing.setting, 'cannot be read: ' ~ problem, 'a folder, file or glob that exists, with options that Spark knows') -%}
+        {%- do setting_error(
+            landing.setting, 'cannot be read: ' ~ problem, 'a folder, file or glob that exists, with options that Spark knows'
+        ) -%}
     {%- endif -%}
     {%- set folder = found.group(2) or '' -%}
     {%- do return({'scheme': found.group(1), 'path': folder, 'pattern': '^[^:]+:(?://[^/]*)?(?:/[^/]+){' ~ folder.count('/') ~ '}'}) -%}

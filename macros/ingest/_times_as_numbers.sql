@@ -7,17 +7,22 @@
     -#}
     {%- if value in numbers -%}
         {%- set time = 'get_json_object(' ~ as_json("named_struct('at', timestamp_millis(" ~ value ~ '))') ~ ", '$.at')" -%}
-        {%- set text = 'case when ' ~ value ~ ' between -9223372036854775 and 9223372036854775 then ' ~ time ~ ' else cast(' ~ value ~ ' as string) end' -%}
+        {%- set text = 'case when ' ~ value ~ ' between -9223372036854775 and 9223372036854775 then ' ~ time ~ ' else cast(' ~ value
+            ~ ' as string) end' -%}
         {%- do return({'times': [value], 'type': 'bigint', 'value': text}) -%}
     {%- endif -%}
     {%- set one = '_in_' ~ local_md5(value) -%}
     {%- if type.name == 'array' -%}
         {%- set inner = _times_as_numbers(one, type.element_type, numbers) -%}
-        {%- do return(dict(inner, type='array<' ~ inner.type ~ '>', value='transform(' ~ value ~ ', ' ~ one ~ ' -> ' ~ inner.value ~ ')')) -%}
+        {%- do return(
+            dict(inner, type='array<' ~ inner.type ~ '>', value='transform(' ~ value ~ ', ' ~ one ~ ' -> ' ~ inner.value ~ ')')
+        ) -%}
     {%- elif type.name == 'map' -%}
         {%- set inner = _times_as_numbers(one, type.value_type, numbers) -%}
         {%- do return(dict(
-            inner, type='map<' ~ type_as_ddl(type.key_type) ~ ',' ~ inner.type ~ '>', value='transform_values(' ~ value ~ ', (_key, ' ~ one ~ ') -> ' ~ inner.value ~ ')'
+            inner,
+            type='map<' ~ type_as_ddl(type.key_type) ~ ',' ~ inner.type ~ '>',
+            value='transform_values(' ~ value ~ ', (_key, ' ~ one ~ ') -> ' ~ inner.value ~ ')'
         )) -%}
     {%- elif type.name == 'struct' -%}
         {%- set times, types, values = [], [], [] -%}
@@ -28,7 +33,9 @@
             {%- do values.append(sql_text(field.name) ~ ', ' ~ inner.value) -%}
         {%- endfor -%}
         {%- do return({
-            'times': times, 'type': 'struct<' ~ types | join(',') ~ '>', 'value': 'case when ' ~ value ~ ' is not null then named_struct(' ~ values | join(', ') ~ ') end',
+            'times': times,
+            'type': 'struct<' ~ types | join(',') ~ '>',
+            'value': 'case when ' ~ value ~ ' is not null then named_struct(' ~ values | join(', ') ~ ') end',
         }) -%}
     {%- endif -%}
     {%- do return({'times': [value] if type.name.startswith('timestamp') else [], 'type': type_as_ddl(type), 'value': value}) -%}

@@ -1,22 +1,33 @@
 {% macro _warn_of_unread_files(landing, reason, paths) -%}
-    {#- One warning, or one line in the log, for the files that something holds for. It names twenty of them, and dbt's log file names the rest. -#}
+    {#-
+        One warning, or one line in the log, for the files that something holds for. It names twenty of them, and dbt's log file names the
+        rest.
+    -#}
     {#- resequencer.follow looks for the words "tried again in the next run". -#}
     {%- set texts = {
-        'changed': 'have another size or modification time than when they were read, and are not read again (docs/files.md says when a file is read once).'
+        'changed': 'have another size or modification time than when they were read, and are not read again (docs/files.md says when a'
+        ' file is read once).'
             ~ ' Land new records under a new name',
         'unfinished': 'have the names of unfinished uploads, and are left alone until they are renamed',
         'waiting': 'end with an unfinished record. It is read when it is complete, or as it is once the file is an hour old',
-        'continued': 'had an unfinished last line that an earlier run took in as it was. The whole line is read again, and may be bypassed as a duplicate.'
+        'continued': 'had an unfinished last line that an earlier run took in as it was. The whole line is read again, and may be'
+        ' bypassed as a duplicate.'
             ~ ' Have their writer use a name such as x.tmp until it has finished',
         'replaced': 'have been replaced, and are read as new files',
-        'untimed': 'have no arrived_at, so their records arrive at the modification time of the file. To use a field, set resequencer__columns.arrived_at',
-        'below': 'lie in subfolders and are not read. If they are an archive, begin the name of the subfolder with an underscore: a moved file'
-            ~ ' counts as new. To read them, write the path as a glob (' ~ landing.path.rstrip('/') ~ '/*) or set options: {recursiveFileLookup: true}',
-        'uncommitted': 'are not read, because the log of the streaming sink (_spark_metadata) does not list them. They are unfinished, or left by a failed task.'
+        'untimed': 'have no arrived_at, so their records arrive at the modification time of the file. To use a field, set'
+        ' resequencer__columns.arrived_at',
+        'below': 'lie in subfolders and are not read. If they are an archive, begin the name of the subfolder with an underscore:'
+        ' a moved file'
+            ~ ' counts as new. To read them, write the path as a glob (' ~ landing.path.rstrip('/')
+            ~ '/*) or set options: {recursiveFileLookup: true}',
+        'uncommitted': 'are not read, because the log of the streaming sink (_spark_metadata) does not list them. They are unfinished, or'
+        ' left by a failed task.'
             ~ ' To have one read all the same, give it a name that does not begin with part-',
-        'hidden_partition': 'are not read, because a partition folder whose name begins with an underscore is hidden. To read them, rename the folder',
+        'hidden_partition': 'are not read, because a partition folder whose name begins with an underscore is hidden. To read them,'
+        ' rename the folder',
         'unavailable': 'could not be fetched from their storage. They are tried again in the next run',
-        'too_large': 'could not be read, and are too large to tell a broken file from a fault of the storage. They are tried again in the next run:'
+        'too_large': 'could not be read, and are too large to tell a broken file from a fault of the storage. They are tried again in'
+        ' the next run:'
             ~ ' repair or remove those that are broken',
     } -%}
     {%- set more = ' and ' ~ (paths | length - 20) ~ " more, which dbt's log file names" if paths | length > 20 else '' -%}

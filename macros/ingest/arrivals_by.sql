@@ -1,7 +1,7 @@
 {% macro arrivals_by() -%}
     {#-
-        What intake positions are: `landing`, the kind of the cursor, or the cursor with the columns of its partitions. Those of one kind say
-        nothing of those of another.
+        What intake positions are: `landing`, the kind of the cursor, or the cursor with the columns of its partitions. Those of one kind
+        say nothing of those of another.
     -#}
     {%- set checked = settings() -%}
     {%- if checked.arrivals_relation is not none -%}

@@ -1,18 +1,24 @@
 {% macro check_offsets_gone(landing, range, start) -%}
     {#-
-        For targets that cannot ask Kafka: checks a partition whose first record lies above `start`, where reading was to continue. Compaction
-        and transactions leave such holes. If retention deleted the offsets, Spark notices and stops the run.
+        For targets that cannot ask Kafka: checks a partition whose first record lies above `start`, where reading was to continue.
+        Compaction and transactions leave such holes. If retention deleted the offsets, Spark notices and stops the run.
     -#}
     {%- if 0 <= start < range.first -%}
         {#- Retention deletes from the earliest on: where an earlier record is there, it has deleted none of these. -#}
-        {%- set whole = kafka_view(landing, {'assign': {range.topic: [range.partition | int]}, 'startingOffsets': 'earliest', 'failOnDataLoss': 'false'}) -%}
-        {%- set is_a_hole = run_query('select 1 from (select offset from ' ~ whole ~ ' limit 1) where offset < ' ~ start).rows | length > 0 -%}
+        {%- set whole = kafka_view(
+            landing, {'assign': {range.topic: [range.partition | int]}, 'startingOffsets': 'earliest', 'failOnDataLoss': 'false'}
+        ) -%}
+        {%- set is_a_hole = run_query(
+            'select 1 from (select offset from ' ~ whole ~ ' limit 1) where offset < ' ~ start
+        ).rows | length > 0 -%}
         {%- set gone = landing.setting ~ ': of ' ~ range.path ~ ' the offsets ' ~ start ~ ' to ' ~ (range.first - 1) ~ ' are not there' -%}
         {%- if not is_a_hole and kafka_options(landing).get('failondataloss', '') | lower == 'false' -%}
             {%- do exceptions.warn(gone ~ '; the run goes on without them, as failOnDataLoss says.') -%}
         {%- elif not is_a_hole -%}
             {%- do exceptions.warn(
-                gone ~ '. The run goes on if compaction removed them. It stops if retention deleted them, also where they were only transaction markers.'
+                gone
+                ~ '. The run goes on if compaction removed them. It stops if retention deleted them, also where they were only'
+                ' transaction markers.'
                 ~ ' The option failOnDataLoss: false goes on without them.'
             ) -%}
             {%- do run_query('select count(*) from ' ~ kafka_stretches(landing, [dict(range, first=start, next=range.first)])) -%}

@@ -1,5 +1,8 @@
 {% macro csv_names(landing, first_line, escape) -%}
-    {#- The names of a CSV file's columns. An empty or repeated name gets its place. Without a header they are those of `schema`, else _c0, _c1, … -#}
+    {#-
+        The names of a CSV file's columns. An empty or repeated name gets its place. Without a header they are those of `schema`, else
+        _c0, _c1, …
+    -#}
     {%- set options = lower_options(landing) -%}
     {%- set has_header = options.get('header', 'true') | lower == 'true' -%}
     {%- if not has_header and landing.schema is not none -%}

@@ -6,8 +6,10 @@
         {%- for name in group.names -%}{%- do columns.append(quoted_name(name) ~ ' string') -%}{%- endfor -%}
         {#- Spark puts a line that it cannot read into this column. Its name is longer than all others. -#}
         {%- set corrupt = '_' * (1 + group.names | map('length') | max) -%}
-        {%- set parsed = 'from_csv(value, ' ~ sql_text((columns + [corrupt ~ ' string']) | join(', ')) ~ ', ' ~ csv_options(landing, corrupt, group.escape) ~ ')' -%}
-        {%- set is_foreign = group.rows and (group.names | length == 1 or '\x00' in group.names | join) and modules.re.search('[;\t|\x00]', group.names | join) -%}
+        {%- set parsed = 'from_csv(value, ' ~ sql_text((columns + [corrupt ~ ' string']) | join(', ')) ~ ', '
+            ~ csv_options(landing, corrupt, group.escape) ~ ')' -%}
+        {%- set is_foreign = group.rows and (group.names | length == 1 or '\x00' in group.names | join)
+            and modules.re.search('[;\t|\x00]', group.names | join) -%}
         {%- set query -%}
     select
         file_path,

@@ -13,7 +13,8 @@
     {%- endfor -%}
     {%- set found = run_query(
         'select name, case ' ~ tests | join(' ') ~ " else 'string' end from (select distinct name, text from ("
-        ~ "select explode(from_json(make_valid_utf8(record_json), 'map<string,string>')) as (name, text) from (" ~ landing_records(landing, files) ~ '))'
+        ~ "select explode(from_json(make_valid_utf8(record_json), 'map<string,string>')) as (name, text) from ("
+        ~ landing_records(landing, files) ~ '))'
         ~ ' where lower(name) in ' ~ sql_texts(names | map('lower') | list) ~ ') group by name'
     ) -%}
     {#- A column without any value is text. -#}

@@ -1,7 +1,8 @@
 {% macro described_fields(landing, files, wanted) -%}
     {#-
-        The fields of JSON or Parquet files that have one of the names, in any case, as Spark tells them: {name: type}. None where it cannot, or
-        where a record nests so deep that it could not write the type down; Parquet has no records to look into, and such a field is text.
+        The fields of JSON or Parquet files that have one of the names, in any case, as Spark tells them: {name: type}. None where it
+        cannot, or where a record nests so deep that it could not write the type down; Parquet has no records to look into, and such a
+        field is text.
     -#}
     {#- Fields that differ only in case are two; without this Spark would refuse the file. It shortens long types. -#}
     {%- do set_for_now('spark.sql.caseSensitive', 'true') -%}
@@ -14,7 +15,9 @@
     {%- endfor -%}
     {%- if nested -%}
         {%- do run_query('create or replace temporary view resequencer_fields as select ' ~ nested | join(', ') ~ ' from ' ~ view.name) -%}
-        {%- for column in described_columns('resequencer_fields') -%}{%- do fields.update({column.name: type_as_ddl(column.type, deepest_type())}) -%}{%- endfor -%}
+        {%- for column in described_columns('resequencer_fields') -%}
+            {%- do fields.update({column.name: type_as_ddl(column.type, deepest_type())}) -%}
+        {%- endfor -%}
     {%- endif -%}
     {%- do put_back('spark.sql.debug.maxToStringFields') -%}
     {%- do put_back('spark.sql.caseSensitive') -%}

@@ -21,7 +21,9 @@
             {%- endfor -%}
         {%- endfor -%}
         {%- for file in files -%}
-            {%- for name in file.partitions if name | lower not in fields | map('lower') -%}{%- do fields.update({name: 'string'}) -%}{%- endfor -%}
+            {%- for name in file.partitions if name | lower not in fields | map('lower') -%}
+                {%- do fields.update({name: 'string'}) -%}
+            {%- endfor -%}
         {%- endfor -%}
         {%- do return(fields_by_name(fields, wanted)) -%}
     {%- endif -%}

@@ -4,7 +4,8 @@
     {#- What no expression can be computed over may be the doing of one record. -#}
     {%- set checked = record_fields(fields) -%}
     {%- if landing.format in ['json', 'kafka', 'parquet', 'avro'] and columns_problem(settled_fields(checked), checked) is not none -%}
-        {%- set others = infer_fields(landing, files, has_objects=true) if landing.format in ['parquet', 'avro'] else commonest_types(record_texts(landing, files), wanted_names()) -%}
+        {%- set others = infer_fields(landing, files, has_objects=true) if landing.format in ['parquet', 'avro']
+            else commonest_types(record_texts(landing, files), wanted_names()) -%}
         {%- do fields.update(merge_fields(known, others)) -%}
     {%- endif -%}
     {%- do return(with_large_numbers_whole(landing, files, fields, known)) -%}

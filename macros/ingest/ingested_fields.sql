@@ -3,6 +3,8 @@
     {%- if ingest is none -%}
         {%- do return({}) -%}
     {%- endif -%}
-    {%- set newest = run_query('select max_by(record_schema, intake) from ' ~ arrivals ~ " where kind = 'file' and ingest_batch = " ~ ingest) -%}
+    {%- set newest = run_query(
+        'select max_by(record_schema, intake) from ' ~ arrivals ~ " where kind = 'file' and ingest_batch = " ~ ingest
+    ) -%}
     {%- do return(fromjson(newest.rows[0][0] or '{}')) -%}
 {%- endmacro %}

@@ -10,7 +10,9 @@
     {%- set clock, clock_before = 'cast(' ~ batch.clock_us ~ ' as bigint)', 'cast(' ~ batch.previous_clock_us | tojson ~ ' as bigint)' -%}
     {%- set lowest = '-9223372036854775808' -%}
     {%- if not batch.is_rebuild -%}
-        {%- do return({'clock': clock, 'clock_before': clock_before, 'join': '', 'decided_to': lowest if batch.get(from) is none else batch[from]}) -%}
+        {%- do return({
+            'clock': clock, 'clock_before': clock_before, 'join': '', 'decided_to': lowest if batch.get(from) is none else batch[from]
+        }) -%}
     {%- endif -%}
     {%- set join -%}
     left join (

@@ -10,15 +10,20 @@
     {%- set matched = 'subscribePattern matches ' ~ (topics | join(', ') or 'no topic') -%}
     {%- if not manifest -%}
         {%- if missing -%}
-            {%- do setting_error(landing.setting, 'cannot be read: Kafka has no topic ' ~ missing | join(', '), 'create the topic, or correct its name') -%}
+            {%- do setting_error(
+                landing.setting, 'cannot be read: Kafka has no topic ' ~ missing | join(', '), 'create the topic, or correct its name'
+            ) -%}
         {%- endif -%}
         {#- Spark checks the options that say where to begin. -#}
         {%- set problem = query_error('select offset from ' ~ kafka_view(landing)) -%}
-        {%- do setting_error(landing.setting, 'cannot be read: ' ~ problem, 'check the brokers and the Kafka options') if problem is not none -%}
+        {%- do setting_error(
+            landing.setting, 'cannot be read: ' ~ problem, 'check the brokers and the Kafka options'
+        ) if problem is not none -%}
     {%- endif -%}
     {%- for topic in missing -%}
         {%- do exceptions.warn(
-            landing.setting ~ ': the topic ' ~ topic ~ ' is not there any more' ~ ('' if topic in (named or {}) else ', or the options no longer select it')
+            landing.setting ~ ': the topic ' ~ topic ~ ' is not there any more'
+            ~ ('' if topic in (named or {}) else ', or the options no longer select it')
             ~ '. What was read of it stays.' ~ (' ' ~ matched ~ '.' if named is none else '')
         ) -%}
     {%- endfor -%}

@@ -1,11 +1,12 @@
 {% macro kafka_partitions(landing) -%}
     {#-
-        The partitions of a landing that exist now, in order of path: [{path, topic, partition}]. path is topic-partition, as Kafka writes it.
-        Where the adapter can ask Kafka, each also has begin, end, high and since (kafka.py).
+        The partitions of a landing that exist now, in order of path: [{path, topic, partition}]. path is topic-partition, as Kafka writes
+        it. Where the adapter can ask Kafka, each also has begin, end, high and since (kafka.py).
     -#}
     {%- set named = kafka_named_topics(landing) -%}
     {%- set topics = none if named is none else named | list -%}
-    {%- set found = adapter.kafka_partitions(landing.setting, kafka_options(landing), topics) if adapter.type() == 'sparksession' else none -%}
+    {%- set found = adapter.kafka_partitions(landing.setting, kafka_options(landing), topics) if adapter.type() == 'sparksession'
+        else none -%}
     {%- set partitions = [] -%}
     {%- for one in (kafka_partitions_by_sql(landing, topics) if found is none else found) -%}
         {%- if named is none or named[one.topic] is none or one.partition in named[one.topic] -%}

@@ -11,11 +11,15 @@
             {%- do ranges.append(dict(one, first=none, next=none)) -%}
         {%- elif start > one.high -%}
             {%- do setting_error(
-                landing.setting, 'cannot be read: in ' ~ one.path ~ ' the next offset to read, ' ~ start ~ ', is greater than the resolved end offset, ' ~ one.high,
+                landing.setting,
+                'cannot be read: in ' ~ one.path ~ ' the next offset to read, ' ~ start ~ ', is greater than the resolved end offset, '
+                ~ one.high,
                 'if the topic was deleted and created again, give it another name or begin a new lake; otherwise correct startingOffsets'
             ) -%}
         {%- else -%}
-            {%- do gone.append('of ' ~ one.path ~ ' the offsets ' ~ start ~ ' to ' ~ (one.begin - 1) ~ ' are not there') if start < one.begin -%}
+            {%- do gone.append(
+                'of ' ~ one.path ~ ' the offsets ' ~ start ~ ' to ' ~ (one.begin - 1) ~ ' are not there'
+            ) if start < one.begin -%}
             {#- What was read with read_uncommitted may lie beyond the last stable offset. -#}
             {%- set first = [start, one.begin] | max -%}
             {%- do ranges.append(dict(one, first=first, next=[first, one.end] | max)) -%}
@@ -25,7 +29,8 @@
         {%- do exceptions.warn(landing.setting ~ ': ' ~ gone | join('; ') ~ '. The run goes on without them, as failOnDataLoss says.') -%}
     {%- elif gone -%}
         {%- do setting_error(
-            landing.setting, 'cannot be read: ' ~ gone | join('; ') ~ '. Some data may have been lost: Kafka deleted them before a run read them',
+            landing.setting,
+            'cannot be read: ' ~ gone | join('; ') ~ '. Some data may have been lost: Kafka deleted them before a run read them',
             'run once with the option failOnDataLoss: false to go on without them'
         ) -%}
     {%- endif -%}

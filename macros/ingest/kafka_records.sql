@@ -1,8 +1,8 @@
 {% macro kafka_records(landing, ranges) -%}
     {#-
-        The records of stretches of partitions (new_kafka_ranges), as landing_records has them: place is the offset. raw_record is what Kafka has of
-        a record. Its fields (record_json) are those of its value, where that is a JSON object, and under names that it does not use what
-        Kafka has, also as the columns that it stands for. A key or value that is no text is there in base64.
+        The records of stretches of partitions (new_kafka_ranges), as landing_records has them: place is the offset. raw_record is what
+        Kafka has of a record. Its fields (record_json) are those of its value, where that is a JSON object, and under names that it does
+        not use what Kafka has, also as the columns that it stands for. A key or value that is no text is there in base64.
 
         With key_type: arrival the default arrived_at follows the offsets, whatever the producers' clocks say. It is the newest timestamp
         of the partition up to this record (before_us: of earlier runs), and at most the time of reading (which limits modified_us).
@@ -13,7 +13,10 @@
     {%- endif -%}
     {%- set follows_offsets = has_mode('counts_arrivals') -%}
     {%- set own = kafka_fields() | list -%}
-    {%- set fields = dict(zip(own, own), sequence_id='key', body='value', properties='properties', arrived_at='in_order_at' if follows_offsets else 'timestamp') -%}
+    {%- set fields = dict(
+        zip(own, own), sequence_id='key', body='value', properties='properties',
+        arrived_at='in_order_at' if follows_offsets else 'timestamp'
+    ) -%}
     {%- set others = [] -%}
     {%- for name, field in fields.items() -%}
         {%- do others.append("case when not array_contains(names, '" ~ name ~ "') then " ~ field ~ ' end as ' ~ name) -%}

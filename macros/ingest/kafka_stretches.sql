@@ -1,7 +1,7 @@
 {% macro kafka_stretches(landing, ranges, options={}) -%}
     {#-
-        A view (kafka_view) of ranges of partitions, each from `first` to before `next`. As in Spark, first -2 is the earliest offset and next -1
-        the latest. Where first is none, which holds for all ranges or for none, startingTimestamp applies.
+        A view (kafka_view) of ranges of partitions, each from `first` to before `next`. As in Spark, first -2 is the earliest offset and
+        next -1 the latest. Where first is none, which holds for all ranges or for none, startingTimestamp applies.
     -#}
     {%- set partitions, starts, ends = {}, {}, {} -%}
     {%- for range in ranges -%}

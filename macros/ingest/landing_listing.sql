@@ -15,7 +15,9 @@
     {%- endfor -%}
     {%- set asked = (landing.path ~ ' ' ~ lower_options(landing).get('pathglobfilter', '') ~ ' ') | lower -%}
     {%- set endings = [] -%}
-    {%- for ending in ['partial', 'part', 'filepart', 'tmp', 'temp', 'crdownload', 'download', 'uploading', 'inprogress'] if '.' ~ ending ~ ' ' not in asked -%}
+    {%- for ending in [
+        'partial', 'part', 'filepart', 'tmp', 'temp', 'crdownload', 'download', 'uploading', 'inprogress'
+    ] if '.' ~ ending ~ ' ' not in asked -%}
         {%- do endings.append(ending) -%}
     {%- endfor -%}
     {%- set matched = sql_text('(?s)^' ~ place.glob ~ '(?=/|$)') -%}
@@ -56,7 +58,9 @@
     ) as found
     {%- if place.is_sink %}
     left join (
-        select distinct _metadata.file_path as logged_path from {{ landing_relation('binaryFile', dict(landing, options={'ignoreMissingFiles': 'true'})) }}
+        select distinct _metadata.file_path as logged_path from {{
+             landing_relation('binaryFile', dict(landing, options={'ignoreMissingFiles': 'true'})) 
+        }}
     ) as logged on file_path = logged_path
     {%- endif %}
 {%- endmacro %}

@@ -46,7 +46,9 @@
             {%- set path = folder.path ~ ('{' ~ choices ~ '}' if names | length > 1 else names[0]) -%}
         {%- endif -%}
     {%- endif -%}
-    {#- In a folder Spark would infer partitions, and then pass over the files beside them. landing_listing decides which files are read. -#}
+    {#-
+        In a folder Spark would infer partitions, and then pass over the files beside them. landing_listing decides which files are read.
+    -#}
     {%- if not files or path == files[0].place.path -%}
         {%- do options.append("recursiveFileLookup 'true'") -%}
     {%- endif -%}

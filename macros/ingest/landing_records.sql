@@ -11,7 +11,8 @@
     {%- if landing.format == 'table' -%}
         {%- do return('select *, ' ~ no_fault ~ ' from (' ~ table_records(landing, files) ~ ') as rows_') -%}
     {%- elif not files or landing.format in ['kafka', 'parquet', 'avro'] -%}
-        {%- set records = no_records() if not files else kafka_records(landing, files) if landing.format == 'kafka' else columnar_records(landing, files) -%}
+        {%- set records = no_records() if not files else kafka_records(landing, files) if landing.format == 'kafka'
+            else columnar_records(landing, files) -%}
         {%- do return('select *, ' ~ no_fault ~ ' from (' ~ records ~ ') as rows_') -%}
     {%- endif -%}
     {%- set by_sql, by_python = files | selectattr('reader', 'eq', 'sql') | list, files | selectattr('reader', 'eq', 'python') | list -%}
@@ -21,7 +22,8 @@
     {%- elif by_sql -%}
         {#- In a dump of a topic, the line null is a tombstone. -#}
         {%- do parts.append(
-            'select file_path, place, value as raw_record, cast(null as string) as record_json, ' ~ no_fault ~ ' from (' ~ text_lines(landing, by_sql) ~ ') as lines'
+            'select file_path, place, value as raw_record, cast(null as string) as record_json, ' ~ no_fault ~ ' from ('
+            ~ text_lines(landing, by_sql) ~ ') as lines'
             ~ " where trim(both ' \t' from value) not in (''" ~ (", 'null'" if landing.format == 'json') ~ ')'
         ) -%}
     {%- endif -%}

@@ -9,7 +9,9 @@
     {%- set statement = 'create or replace temporary view ' ~ name ~ ' using ' ~ format
         ~ ' options (path ' ~ sql_text(reader.path) ~ (', ' ~ reader.options if reader.options) ~ ')' -%}
     {%- if files[0].reader == 'python' -%}
-        {%- set created = run_query('create or replace temporary view ' ~ name ~ ' as select record.* from ' ~ files[0].view) is not none -%}
+        {%- set created = run_query(
+            'create or replace temporary view ' ~ name ~ ' as select record.* from ' ~ files[0].view
+        ) is not none -%}
     {#- A script fails over the errors of Parquet footers, which have no SQLSTATE; EXPLAIN reads no more than those. -#}
     {%- elif format in ['parquet', 'avro'] -%}
         {%- set created = query_error('select * from ' ~ landing_relation(format, landing, files)) is none -%}

@@ -11,7 +11,9 @@
     {%- if problem is none -%}
         {%- do return(run_query(query).rows) -%}
     {%- elif 'PATH_NOT_FOUND' not in problem or (place.folder.scheme == 'file' and not place.is_glob) -%}
-        {%- do setting_error(landing.setting, 'cannot be read: ' ~ problem, 'a folder, file or glob that exists, with options that Spark knows') -%}
+        {%- do setting_error(
+            landing.setting, 'cannot be read: ' ~ problem, 'a folder, file or glob that exists, with options that Spark knows'
+        ) -%}
     {%- endif -%}
     {%- do return(none) -%}
 {%- endmacro %}

@@ -1,5 +1,7 @@
 {% macro log_ingest() -%}
-    {#- After the commit of resequencer__arrivals (post-hook): how many records that has taken in. They are counted only where it is said. -#}
+    {#-
+        After the commit of resequencer__arrivals (post-hook): how many records that has taken in. They are counted only where it is said.
+    -#}
     {%- set ingest = graph.get('_resequencer_ingest', {}) if execute else {} -%}
     {%- if ingest.get('has_files') -%}
         {%- set counted = 'select count(*) from ' ~ this ~ " where kind = 'record' and ingest_batch = " ~ ingest.number -%}

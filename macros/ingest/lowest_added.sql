@@ -1,7 +1,7 @@
 {% macro lowest_added(version) -%}
     {#-
-        The lowest position among the rows that the commits after `version` have added to a Delta table of arrivals, by the statistics that the
-        log of the table has of each file; what only moves rows (OPTIMIZE) adds none. None where nothing was added, or nothing is
+        The lowest position among the rows that the commits after `version` have added to a Delta table of arrivals, by the statistics
+        that the log of the table has of each file; what only moves rows (OPTIMIZE) adds none. None where nothing was added, or nothing is
         known: statistics are of the first 32 columns, and of none where columns are mapped to other names.
     -#}
     {%- set checked = settings() -%}

@@ -1,5 +1,7 @@
 {% macro mark_untimed_files(landing, files) -%}
-    {#- Sets is_untimed on the files in which no record has arrived_at, unless that column is mapped. Their records arrive with the file. -#}
+    {#-
+        Sets is_untimed on the files in which no record has arrived_at, unless that column is mapped. Their records arrive with the file.
+    -#}
     {%- set doubtful = {} -%}
     {%- for file in files if 'arrived_at' not in settings().columns and file.reader != 'nobody' and not file.plan.get('has_time') -%}
         {%- do doubtful.update({file.path: file}) -%}

@@ -21,14 +21,22 @@
         {%- set files = with_readability(landing, with_plans(landing, files, existing, clock_us)) -%}
         {%- do mark_untimed_files(landing, files) -%}
     {%- endif -%}
-    {%- if files and landing.format != 'table' -%}{%- do say('{:,} {} to take in, of {:,} bytes'.format(files | length, 'partitions' if landing.format == 'kafka' else 'files', files | map(attribute='size') | map('int') | sum)) -%}{%- endif -%}
+    {%- if files and landing.format != 'table' -%}
+        {%- do say(
+            '{:,} {} to take in, of {:,} bytes'.format(
+                files | length, 'partitions' if landing.format == 'kafka' else 'files', files | map(attribute='size') | map('int') | sum
+            )
+        ) -%}
+    {%- endif -%}
     {%- do compile_if_worthwhile(record_estimate(files)) -%}
     {%- set fields = ingested_fields(existing, newest) -%}
     {#- What has its type keeps it, so the records are looked at only for what is not known yet. -#}
     {#- A record may have a field of its own with the name of a stored time. -#}
     {%- set times = wanted_names() | select('in', stored_times()) | reject('in', fields) | list if files else [] -%}
     {%- set may_be_bytes = landing.format == 'avro' and wanted_names() and not fields -%}
-    {%- if files and landing.schema is none and (times or may_be_bytes or columns_problem(addressed_fields(record_fields(fields)), record_fields(fields)) is not none) -%}
+    {%- if files and landing.schema is none and (
+        times or may_be_bytes or columns_problem(addressed_fields(record_fields(fields)), record_fields(fields)) is not none
+    ) -%}
         {%- set fields = inferred_fields(landing, files, fields) -%}
         {%- for name in times -%}{%- do fields.setdefault(name, 'timestamp') -%}{%- endfor -%}
     {%- endif -%}
@@ -36,6 +44,8 @@
     {%- if execute and (files or number > 1 or not settings().columns) -%}
         {%- do check_columns(record_fields(fields)) -%}
     {%- endif -%}
-    {%- do graph.update({'_resequencer_ingest': {'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}}) if execute -%}
+    {%- do graph.update({
+        '_resequencer_ingest': {'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}
+    }) if execute -%}
     {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none, 'clock_us': clock_us}) -%}
 {%- endmacro %}

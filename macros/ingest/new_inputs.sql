@@ -13,7 +13,9 @@
     {%- for kind, input in {'delivery': checked.deliveries, 'action': checked.actions}.items() if input is not none -%}
         {%- set files = [] -%}
         {%- if input.relation is none -%}
-            {%- set files = with_readability(input, with_plans(input, new_landing_files(existing, input, 'nullif(place, 9223372036854775807)'))) -%}
+            {%- set files = with_readability(
+                input, with_plans(input, new_landing_files(existing, input, 'nullif(place, 9223372036854775807)'))
+            ) -%}
             {%- for file in files -%}
                 {%- do file.update({'number': file.number + ns.count}) -%}
             {%- endfor -%}

@@ -1,8 +1,9 @@
 {% macro new_kafka_ranges(arrivals, landing) -%}
     {#-
-        The partitions that are new or have moved on since the manifest in `arrivals` (none on the first run), in order of path and in the form
-        of new_landing_files: [{number, path, size, modified_us, is_readable, topic, partition, first, next, has_records, before_us}].
-        first and next are the first offset and the one behind the last. before_us is the modified_us of the partition's last manifest row.
+        The partitions that are new or have moved on since the manifest in `arrivals` (none on the first run), in order of path and in the
+        form of new_landing_files: [{number, path, size, modified_us, is_readable, topic, partition, first, next, has_records,
+        before_us}]. first and next are the first offset and the one behind the last. before_us is the modified_us of the partition's last
+        manifest row.
     -#}
     {%- if not execute -%}
         {%- do return([]) -%}
@@ -16,11 +17,16 @@
         {%- set next = manifest.get(one.path, {}).get('next') -%}
         {%- set beginning = none if 'startingtimestamp' in options else given.get(one.topic, {}).get(one.partition, -2) -%}
         {%- if next is none and beginning not in [none, -2] and (beginning is not integer or beginning < 0) -%}
-            {%- do setting_error(landing.setting ~ '.options.startingOffsets', 'is ' ~ beginning | tojson ~ ' for ' ~ one.path, 'an offset, or -2 for the earliest') -%}
+            {%- do setting_error(
+                landing.setting ~ '.options.startingOffsets',
+                'is ' ~ beginning | tojson ~ ' for ' ~ one.path,
+                'an offset, or -2 for the earliest'
+            ) -%}
         {%- endif -%}
         {%- do one.update(start=beginning if next is none else next) -%}
     {%- endfor -%}
-    {%- set found = kafka_ranges_by_offsets(landing, partitions) if partitions and 'high' in partitions[0] else kafka_ranges_by_records(landing, partitions) -%}
+    {%- set found = kafka_ranges_by_offsets(landing, partitions) if partitions and 'high' in partitions[0]
+        else kafka_ranges_by_records(landing, partitions) -%}
 
     {#- The first ingest needs a record, because the decoder is checked against its fields. -#}
     {%- if not manifest and not found | selectattr('contents') | list -%}

@@ -14,7 +14,8 @@
         {%- do return([]) -%}
     {%- endif -%}
     {%- set place = landing_place(landing) -%}
-    {%- set follows = not landing.read_once and has_python() and manifest is not none and (flags.WHICH in ['run', 'build'] or has_read_state(manifest)) -%}
+    {%- set follows = not landing.read_once and has_python() and manifest is not none
+        and (flags.WHICH in ['run', 'build'] or has_read_state(manifest)) -%}
     {%- set query -%}
         select
             listing.file_path,

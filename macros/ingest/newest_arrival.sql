@@ -8,7 +8,9 @@
         {%- endif -%}
     {%- else -%}
         {%- set fields = record_fields() -%}
-        {%- set query = 'select cast(max(' ~ cursor_as_bigint(checked.arrivals_cursor, fields) ~ ') as string), cast(count(*) as string) from ' ~ checked.arrivals_relation ~ ' where not (' ~ lacks_cursor(checked.arrivals_cursor, fields) ~ ')' -%}
+        {%- set query = 'select cast(max(' ~ cursor_as_bigint(checked.arrivals_cursor, fields)
+            ~ ') as string), cast(count(*) as string) from ' ~ checked.arrivals_relation ~ ' where not ('
+            ~ lacks_cursor(checked.arrivals_cursor, fields) ~ ')' -%}
         {%- if after is not none -%}
             {%- set query = query ~ ' and ' ~ checked.arrivals_cursor ~ ' > ' ~ cursor_literal(after) -%}
         {%- endif -%}

@@ -1,8 +1,8 @@
 {% macro newest_clock(previous) -%}
     {#-
-        The clock of a run with `resequencer__as_of: newest`, in microseconds since 1970: the newest arrival time that has landed, of those that are
-        not after now, and never earlier than the clock of the run before. While there is none it is a time before all others, by which nothing
-        is due. What a former run took in has been looked at by it, but for what was after now then and waits.
+        The clock of a run with `resequencer__as_of: newest`, in microseconds since 1970: the newest arrival time that has landed, of
+        those that are not after now, and never earlier than the clock of the run before. While there is none it is a time before all
+        others, by which nothing is due. What a former run took in has been looked at by it, but for what was after now then and waits.
     -#}
     {%- set earliest_us = -62135424000000000 -%}
     {%- set before_us = previous.get('clock_us', earliest_us) -%}
@@ -21,12 +21,19 @@
     {%- endif -%}
     {%- set waiting = [] -%}
     {%- if previous.get('number') is not none and has_subscriptions() -%}
-        {%- do waiting.append('select moment.us from ' ~ model_relation('resequencer__messagebox') ~ " where disposition = 'after_clock' and batch_group = " ~ previous.number) -%}
+        {%- do waiting.append(
+            'select moment.us from ' ~ model_relation('resequencer__messagebox') ~ " where disposition = 'after_clock' and batch_group = "
+            ~ previous.number
+        ) -%}
     {%- elif previous.get('number') is not none -%}
-        {%- do waiting.append('select unix_micros(arrived_at) from ' ~ ledger_relation() ~ " where disposition = 'pending' and reason = 'after_clock' and batch_group = " ~ previous.number) -%}
+        {%- do waiting.append(
+            'select unix_micros(arrived_at) from ' ~ ledger_relation()
+            ~ " where disposition = 'pending' and reason = 'after_clock' and batch_group = " ~ previous.number
+        ) -%}
     {%- endif -%}
     {%- set newest = run_query(
-        'select cast(max(us) as string) from (' ~ ([landed] + waiting) | join(' union all ') ~ ') as arrivals where us <= unix_micros(current_timestamp())'
+        'select cast(max(us) as string) from (' ~ ([landed] + waiting) | join(' union all ')
+        ~ ') as arrivals where us <= unix_micros(current_timestamp())'
     ).rows[0][0] -%}
     {%- do return([before_us, newest | int if newest is not none else before_us] | max) -%}
 {%- endmacro %}

@@ -1,9 +1,9 @@
 {% macro overlooked_rows(batch, records) -%}
     {#-
-        The rows of an existing table that look_back has found, as a query: intake, place, known_count (of the rows that are equal to them, how
-        many have been taken in), new_count, is_missed. `records` has intake_cursor, intake and place. Where rows that had been taken in are
-        not there any more, they have been changed, or are decoded in another way: then it is only known how many are new at that
-        position (place is null), and they are missed. A rebuild takes in all that is there, so it misses nothing.
+        The rows of an existing table that look_back has found, as a query: intake, place, known_count (of the rows that are equal to
+        them, how many have been taken in), new_count, is_missed. `records` has intake_cursor, intake and place. Where rows that had been
+        taken in are not there any more, they have been changed, or are decoded in another way: then it is only known how many are new at
+        that position (place is null), and they are missed. A rebuild takes in all that is there, so it misses nothing.
     -#}
     (
         select

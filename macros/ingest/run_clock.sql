@@ -10,11 +10,18 @@
     {%- set query = 'select cast(unix_micros(' ~ moment ~ ') as string)' -%}
     {%- set clock = (run_query(query).rows if as_of == 'now' else rows_once(query))[0][0] -%}
     {%- if clock is none -%}
-        {%- do setting_error('resequencer__as_of', 'is ' ~ as_of | tojson ~ ', which is no time', 'now, or a timestamp such as 2026-01-31T12:00:00Z') -%}
+        {%- do setting_error(
+            'resequencer__as_of', 'is ' ~ as_of | tojson ~ ', which is no time', 'now, or a timestamp such as 2026-01-31T12:00:00Z'
+        ) -%}
     {%- endif -%}
     {%- if clock | int < (previous or {}).get('clock_us', clock | int) -%}
-        {%- set last = modules.datetime.datetime.fromtimestamp(0, modules.pytz.utc) + modules.datetime.timedelta(microseconds=previous.clock_us) -%}
-        {%- do setting_error('resequencer__as_of', 'is ' ~ as_of ~ ', but an earlier run of this lake had the clock ' ~ last.isoformat() ~ ' and what it decided stands', 'that time or a later one') -%}
+        {%- set last = modules.datetime.datetime.fromtimestamp(0, modules.pytz.utc)
+            + modules.datetime.timedelta(microseconds=previous.clock_us) -%}
+        {%- do setting_error(
+            'resequencer__as_of',
+            'is ' ~ as_of ~ ', but an earlier run of this lake had the clock ' ~ last.isoformat() ~ ' and what it decided stands',
+            'that time or a later one'
+        ) -%}
     {%- endif -%}
     {%- do return(clock | int) -%}
 {%- endmacro %}

@@ -1,5 +1,7 @@
 {% macro table_partition_is(landing, fields, path) -%}
-    {#- Whether a row of a table lies in a partition, as a condition by which Spark can skip files: what table_partition makes a text of. -#}
+    {#-
+        Whether a row of a table lies in a partition, as a condition by which Spark can skip files: what table_partition makes a text of.
+    -#}
     {%- set values = [path] -%}
     {%- if landing.by | length > 1 -%}
         {%- set pattern = [] -%}

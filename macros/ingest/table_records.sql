@@ -1,9 +1,9 @@
 {% macro table_records(landing, ranges) -%}
     {#-
-        The rows of a table that are new in its partitions (new_table_ranges), as landing_records has them, each as the JSON of its columns. place
-        ascends with the cursor, and no place of a partition comes twice. Also cursor, and kind: `record`; `missed`, of a row that turned up
-        too far below the highest cursor, or of which there is no telling whether it is new; with --full-refresh `rebuilt`: what had
-        been missed until then is not any more.
+        The rows of a table that are new in its partitions (new_table_ranges), as landing_records has them, each as the JSON of its
+        columns. place ascends with the cursor, and no place of a partition comes twice. Also cursor, and kind: `record`; `missed`, of a
+        row that turned up too far below the highest cursor, or of which there is no telling whether it is new; with --full-refresh
+        `rebuilt`: what had been missed until then is not any more.
     -#}
     {%- if not ranges -%}
     select

@@ -6,8 +6,10 @@
     {%- for is_readable in [true, false] -%}
         {%- set group = files | selectattr('is_readable', 'equalto', is_readable) | list -%}
         {#- Spark lists the files again. Lines that Python has not surveyed may be unfinished. -#}
-        {%- set sizes = group | map(attribute='size') | unique | join(', ') if group | selectattr('plan') | list | length == group | length else none -%}
-        {%- set grown = "raise_error(_metadata.file_path || ' has changed during the run. Nothing is taken in, and the next run reads it.')" -%}
+        {%- set sizes = group | map(attribute='size') | unique | join(', ') if group | selectattr('plan') | list | length == group | length
+            else none -%}
+        {%- set grown = "raise_error(_metadata.file_path || ' has changed during the run. Nothing is taken in, and the next run"
+        " reads it.')" -%}
         {%- if group %}
     {{ 'union all' if not is_readable and group | length < files | length }}
     select

@@ -1,8 +1,8 @@
 {% macro times_out_of_range(landing, file) -%}
     {#-
         What to read a Parquet file by that Spark cannot read because of times that it has no room for (milliseconds of more than 63 bits
-        in microseconds): {table, fields}, a table in which those times are numbers, at any depth, and its columns as a select list. None where
-        something else is wrong with the file.
+        in microseconds): {table, fields}, a table in which those times are numbers, at any depth, and its columns as a select list. None
+        where something else is wrong with the file.
     -#}
     {%- set view = landing_view('parquet', landing, [file]) -%}
     {%- set is_file = ' where _metadata.file_path = ' ~ sql_text(file.path) -%}
@@ -29,5 +29,7 @@
     {%- for relation in [landing_relation('parquet', landing, [file]), table] -%}
         {%- do counts.append(run_query('select cast(count(*) as string) from ' ~ relation ~ is_file).rows[0][0]) -%}
     {%- endfor -%}
-    {%- do return({'table': table, 'fields': fields | join(', ')} if counts[0] == counts[1] and reads_every_value(table, columns, [file]) else none) -%}
+    {%- do return(
+        {'table': table, 'fields': fields | join(', ')} if counts[0] == counts[1] and reads_every_value(table, columns, [file]) else none
+    ) -%}
 {%- endmacro %}

@@ -1,7 +1,7 @@
 {% macro unreadable_files(landing, files) -%}
     {#-
-        Those of the files, which Spark cannot read all at once, that it cannot read to their end. Parts are tried, and parts of these. Parquet
-        files of a part that it reads get the part's `columns`: with those of other types it may not read them (columnar_groups).
+        Those of the files, which Spark cannot read all at once, that it cannot read to their end. Parts are tried, and parts of these.
+        Parquet files of a part that it reads get the part's `columns`: with those of other types it may not read them (columnar_groups).
     -#}
     {%- set unreadable = [] -%}
     {%- if files | length == 1 -%}

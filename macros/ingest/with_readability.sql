@@ -15,7 +15,9 @@
         {%- endif -%}
         {%- if file.plan.get('fault') -%}
             {%- do broken.append(file) -%}
-        {%- elif file.reader == 'sql' and (landing.format in ['parquet', 'avro'] or modules.re.search('(?i)\\.(gz|gzip|bz2|deflate|snappy|lz4|zstd?)$|:[^/]*$', file.path)) -%}
+        {%- elif file.reader == 'sql' and (
+            landing.format in ['parquet', 'avro'] or modules.re.search('(?i)\\.(gz|gzip|bz2|deflate|snappy|lz4|zstd?)$|:[^/]*$', file.path)
+        ) -%}
             {%- do suspects.append(file) -%}
         {%- endif -%}
     {%- endfor -%}
@@ -26,7 +28,9 @@
             {%- set fault = _storage_fault(landing, file) -%}
             {#- A fault of the storage may have passed since the first try. -#}
             {%- set columns = columns_read_to_end(landing, [file]) if fault is none else none -%}
-            {%- set out_of_range = times_out_of_range(landing, file) if landing.format == 'parquet' and columns is none and fault != 'unavailable' else none -%}
+            {%- set out_of_range = times_out_of_range(landing, file)
+            if landing.format == 'parquet' and columns is none and fault != 'unavailable'
+                else none -%}
             {%- if columns is not none -%}
                 {%- do file.update({'columns': columns} if columns else {}) -%}
             {%- elif out_of_range is not none -%}

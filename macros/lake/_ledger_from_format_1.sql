@@ -232,7 +232,8 @@ select
         is_ready="case when disposition in ('pending', 'fill') then coalesce(has_turn, false) end",
         ready_at='case when has_turn then greatest(came_at, ' ~ moment_of_timer('unix_micros(turn_at)') ~ ') end',
         head='case when head is not null then ' ~ _state_from_format_1(ingest_of) ~ ' end',
-        attempt='case when attempt is not null then ' ~ _row_like('attempt', 'attempt', fact="if(is_replaced, 'attempt', attempt.fact)", course='course') ~ ' end',
+        attempt='case when attempt is not null then '
+            ~ _row_like('attempt', 'attempt', fact="if(is_replaced, 'attempt', attempt.fact)", course='course') ~ ' end',
         batch='case when batch is not null then ' ~ _row_like('batch', 'batch', arrivals_version='null') ~ ' end',
     ), batch_group='batch_group') }}
 from joined
@@ -241,7 +242,10 @@ select
     {{ ledger_row({
         'ruleset': 'stop.ruleset', 'order_group': 'order_group', 'sequence_id': 'sequence_id', 'epoch': 'stop.epoch',
         'message_id': 'stop.message_id', 'sequence_number': 'stop.number', 'effective_arrived_at': 'timestamp_micros(stop.sent_us)',
-        'intake': 'intake', 'place': 'place', 'is_stand_in': 'false', 'attempt': _row_like('attempt', 'stop', fact="'course'", course='course'),
+        'intake': 'intake',
+        'place': 'place',
+        'is_stand_in': 'false',
+        'attempt': _row_like('attempt', 'stop', fact="'course'", course='course'),
         'batch_id': last.number ~ 'L', 'disposition': "'course'",
     }) }}
 from courses

@@ -1,5 +1,8 @@
 {% macro _replace_ledger(ledger, query) -%}
-    {#- Replaces the rows and columns of the ledger in one commit, and gives it the format number. Its properties, comment and history stay. -#}
+    {#-
+        Replaces the rows and columns of the ledger in one commit, and gives it the format number. Its properties, comment and history
+        stay.
+    -#}
     {%- set properties = [] -%}
     {%- for name, value in dict(table_properties(ledger), **{'resequencer.format': stored_format() | string}).items() -%}
         {%- do properties.append(sql_text(name) ~ ' = ' ~ sql_text(value)) -%}

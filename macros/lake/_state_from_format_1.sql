@@ -1,8 +1,12 @@
 {% macro _state_from_format_1(ingest_of) -%}
-    {#- The state of a sequence (row sequence_state) as SQL over a row of _ledger_from_format_1. Fields of modes that format 1 lacked are null. -#}
+    {#-
+        The state of a sequence (row sequence_state) as SQL over a row of _ledger_from_format_1. Fields of modes that format 1 lacked are
+        null.
+    -#}
     {%- set gate = row_of('delivery_state',
         waiting='head.gate.waiting', awaited='head.gate.awaited', is_awaiting='head.gate.is_awaiting',
-        stops='coalesce(stops, transform(head.gate.stops, one -> struct(cast(null as bigint) as release_position, one.number, one.reason)))',
+        stops='coalesce(stops, transform(head.gate.stops, one -> struct(cast(null as bigint) as release_position, one.number,'
+        ' one.reason)))',
         ended='if(ended is null, null, struct(' ~ _action_moment('ended.us', 'ended.intake', 'ended.place') ~ ', null, ended.ended_by))',
         passed='if(ended is null or has_time_keys, null, ' ~ position_of('head.left_threshold') ~ ')',
         completed_at=moment_of_timer('if(ended is null, head.closed_us, null)'),
@@ -19,7 +23,9 @@
     {%- for name in ['threshold', 'left_threshold', 'first_number', 'lowest_held', 'highest_received', 'last_number'] -%}
         {%- do fields.update({name: 'if(has_time_keys, null, head.' ~ name ~ ')'}) -%}
     {%- endfor -%}
-    {%- for name in ['given_up_places', 'first_us', 'reference', 'arrived_us', 'restarted_us', 'given_up_to', 'pending_numbers', 'skipped_count'] -%}
+    {%- for name in [
+        'given_up_places', 'first_us', 'reference', 'arrived_us', 'restarted_us', 'given_up_to', 'pending_numbers', 'skipped_count'
+    ] -%}
         {%- do fields.update({name: 'null'}) -%}
     {%- endfor -%}
     {%- do return(_row_like('sequence_state', 'head', **fields)) -%}

@@ -8,7 +8,8 @@
             {%- do unnumbered.append(name) -%}
         {%- elif number | string != stored_format() | string -%}
             {%- do setting_error(
-                relation | string, 'is stored in format ' ~ number ~ ', and this release of resequencer reads formats up to ' ~ stored_format(),
+                relation | string,
+                'is stored in format ' ~ number ~ ', and this release of resequencer reads formats up to ' ~ stored_format(),
                 'upgrade resequencer to the release that wrote this lake, or a later one. Nothing has been written'
             ) -%}
         {%- endif -%}

@@ -19,6 +19,8 @@
     {%- endfor -%}
     {%- set arrivals = model_relation('resequencer__arrivals') -%}
     {%- if arrivals is not none and not has_read_state(arrivals) -%}
-        {%- do run_query('alter table ' ~ arrivals ~ ' add columns (ingested_at timestamp, is_timed_by_file boolean, fault string, read_state string)') -%}
+        {%- do run_query(
+            'alter table ' ~ arrivals ~ ' add columns (ingested_at timestamp, is_timed_by_file boolean, fault string, read_state string)'
+        ) -%}
     {%- endif -%}
 {%- endmacro %}

@@ -4,7 +4,8 @@
         or when a first run was killed between its commit and the catalog entry. dbt would replace such tables with empty ones.
     -#}
     {%- set missing = [] -%}
-    {%- for node in graph.nodes.values() | selectattr('package_name', 'equalto', 'resequencer') | selectattr('resource_type', 'equalto', 'model') -%}
+    {%- for node in graph.nodes.values() | selectattr('package_name', 'equalto', 'resequencer')
+        | selectattr('resource_type', 'equalto', 'model') -%}
         {%- set relation = api.Relation.create(database=node.database, schema=node.schema, identifier=node.alias) -%}
         {%- if node.config.materialized == 'incremental' and load_relation(relation) is none -%}
             {%- do missing.append((relation, node.config.get('location_root'))) -%}

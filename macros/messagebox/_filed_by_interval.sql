@@ -1,7 +1,8 @@
 {% macro _filed_by_interval(predicates) -%}
     {#-
-        As filed_by, of a group with two bounds of one number: of the first such property. The number line is cut into pieces of a power of two
-        that the interval is not longer than, so that it touches two of them, or by rounding three. Those longer than 2^40 are left out.
+        As filed_by, of a group with two bounds of one number: of the first such property. The number line is cut into pieces of a power
+        of two that the interval is not longer than, so that it touches two of them, or by rounding three. Those longer than 2^40 are left
+        out.
     -#}
     {%- set low, high = compared_as('number', 'low.operands[0].value'), compared_as('number', 'high.operands[0].value') -%}
     transform(

@@ -1,7 +1,8 @@
 {% macro box_input_fault() -%}
     {#- What is wrong with a delivery or an action of the MessageBox in itself, as struct(reason, detail); null: nothing. -#}
     {%- set actions = [
-        'enlist', 'start', 'stop', 'unenlist', 'subscribe', 'unsubscribe', 'ready', 'begin', 'dehydrate', 'break', 'suspend', 'resume', 'complete',
+        'enlist', 'start', 'stop', 'unenlist', 'subscribe', 'unsubscribe', 'ready', 'begin', 'dehydrate', 'break', 'suspend', 'resume',
+        'complete',
         'terminate', 'reroute', 'backfill',
     ] -%}
     case

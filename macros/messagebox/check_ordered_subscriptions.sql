@@ -1,7 +1,7 @@
 {% macro check_ordered_subscriptions(last, routed_to) -%}
     {#-
-        Whether a subscription is ordered says where its messages are: with the ledger, or in the MessageBox. So it stays as it is once it has
-        got messages; and what the MessageBox has given to one, the ledger takes before it may go.
+        Whether a subscription is ordered says where its messages are: with the ledger, or in the MessageBox. So it stays as it is once it
+        has got messages; and what the MessageBox has given to one, the ledger takes before it may go.
     -#}
     {%- set box, versions = model_relation('resequencer__messagebox'), model_relation('resequencer__subscription_versions') -%}
     {%- if not execute or box is none or versions is none -%}{%- do return(none) -%}{%- endif -%}
@@ -22,16 +22,22 @@
     {%- for name, was_ordered, was_once, was_always in were if name in all and not is_judged_again -%}
         {%- set versions_used = [was_once, was_always] if flags.FULL_REFRESH else [was_ordered] -%}
         {%- set is_other = versions_used | reject('equalto', 'true' if name in ordered else 'false') | list | length > 0 -%}
-        {%- if is_other and run_query('select 1 from ' ~ box ~ " where disposition = 'reference' and subscription = " ~ sql_text(name) ~ ' limit 1').rows -%}
+        {%- if is_other and run_query(
+            'select 1 from ' ~ box ~ " where disposition = 'reference' and subscription = " ~ sql_text(name) ~ ' limit 1'
+        ).rows -%}
             {%- do setting_error(
                 'resequencer__subscriptions ' ~ name ~ '.ordered',
                 'is ' ~ ('new' if name in ordered else 'gone') ~ ', and messages have been routed to this subscription',
-                'keep it as before, and add another subscription with a name of its own; or --full-refresh with resequencer__route_by: newest, which routes all of history by the subscriptions of now'
+                'keep it as before, and add another subscription with a name of its own; or --full-refresh with resequencer__route_by:'
+                ' newest, which routes all of history by the subscriptions of now'
             ) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- for name, was_ordered, _, _ in were if was_ordered == 'true' and name not in all and not flags.FULL_REFRESH -%}
-        {%- if run_query('select 1 from ' ~ box ~ ' where ' ~ has_entered() ~ ' and batch_group > ' ~ (routed_to or 0) ~ ' and batch_id > ' ~ (routed_to or 0) ~ ' and subscription = ' ~ sql_text(name) ~ ' limit 1').rows -%}
+        {%- if run_query(
+            'select 1 from ' ~ box ~ ' where ' ~ has_entered() ~ ' and batch_group > ' ~ (routed_to or 0) ~ ' and batch_id > '
+            ~ (routed_to or 0) ~ ' and subscription = ' ~ sql_text(name) ~ ' limit 1'
+        ).rows -%}
             {%- do setting_error(
                 'resequencer__subscriptions',
                 'no longer has the ordered subscription ' ~ name ~ ', and messages that it has got are not in the ledger yet',

@@ -10,5 +10,8 @@
         cast(subscription as string) as subscription,
         cast(definition as string) as definition,
         md5(definition) as content_hash
-    from {{ 'values ' ~ rows_ | join(',\n        ') ~ ' as settings (subscription, definition)' if rows_ else "(select '' as subscription, '' as definition) as settings\n    where false" }}
+    from {{
+        'values ' ~ rows_ | join(',\n        ') ~ ' as settings (subscription, definition)' if rows_
+        else "(select '' as subscription, '' as definition) as settings\n    where false"
+    }}
 {%- endmacro %}

@@ -1,8 +1,8 @@
 {% macro explain_match(message_id, subscription=none) -%}
     {#-
-        A query: for a message, every predicate of a subscription (none: of all of them), as they are defined now, and whether it holds. In a
-        group all have to hold, and one group has to. A subscription without predicates is one row: `all`; or `unrouted`, of which `holds` is
-        null, since the other subscriptions decide. For `dbt show --inline`.
+        A query: for a message, every predicate of a subscription (none: of all of them), as they are defined now, and whether it holds.
+        In a group all have to hold, and one group has to. A subscription without predicates is one row: `all`; or `unrouted`, of which
+        `holds` is null, since the other subscriptions decide. For `dbt show --inline`.
     -#}
     {%- set filters = filters_in_use() -%}
     {%- set publications, newest = ref('int_resequencer__publications'), ref('int_resequencer__box_latest_subscriptions') %}
@@ -58,7 +58,9 @@ cross join (
     ) as grouped
         lateral view outer posexplode(grouped.written) conditions as number, written
 ) as asked
-where messages.message_id = {{ sql_text(message_id) }}{{ ' and asked.subscription = ' ~ sql_text(subscription) if subscription is not none }}
+where messages.message_id = {{ sql_text(message_id) }}{{
+     ' and asked.subscription = ' ~ sql_text(subscription) if subscription is not none 
+}}
 {%- if filters %}
 union all
 select

@@ -10,8 +10,10 @@
     {%- set its = 'filter(' ~ s ~ '.instances, i -> i.instance = ' -%}
     {%- set waits_here = 'p.until_place is null and p.subscription = ' ~ e ~ '.subscription and p.correlation = ' ~ e ~ '.correlation' -%}
     {#- An unsubscribe does not end the line of a convoy. -#}
-    {%- set is_left = 'p.instance = ' ~ e ~ '.instance and coalesce(p.subscription = ' ~ e ~ '.subscription, true) and coalesce(p.correlation = ' ~ e ~ ".correlation, p.correlation not like 'line %')" -%}
-    {%- set is_meant = 'r.intake = ' ~ e ~ '.intake and r.place = ' ~ e ~ '.place and r.subscription = ' ~ e ~ ".subscription and r.queue = 'Q' and coalesce(r.instance = " ~ e ~ '.instance, true)' -%}
+    {%- set is_left = 'p.instance = ' ~ e ~ '.instance and coalesce(p.subscription = ' ~ e
+        ~ '.subscription, true) and coalesce(p.correlation = ' ~ e ~ ".correlation, p.correlation not like 'line %')" -%}
+    {%- set is_meant = 'r.intake = ' ~ e ~ '.intake and r.place = ' ~ e ~ '.place and r.subscription = ' ~ e
+        ~ ".subscription and r.queue = 'Q' and coalesce(r.instance = " ~ e ~ '.instance, true)' -%}
     {#- What is freed enters the queue; nobody reports of what is not acknowledged, so that is done with it. -#}
     {%- set freed = {
         'queue': "case when r.is_acknowledged then 'Q' else 'done' end", 'reason': 'null', 'enqueued_us': e ~ '.at.us',
@@ -25,8 +27,10 @@
     {#- An instance that was made for one message ends with it, unless it waits for more; one that a host has named was made for none. -#}
     {%- set ends_done = 'i.founder.given is null and i.reference_count = 1 and not exists(' ~ s ~ '.spells, p -> p.until_place is null and p.instance = i.instance) and exists(' ~ s ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.intake = i.founder.intake and r.place = i.founder.place and ("
         ~ e ~ ".what = 'delivered' and " ~ is_meant ~ ' or not r.is_acknowledged and ' ~ is_freed ~ '))' -%}
-    {%- set leaves_zombie = e ~ ".what = 'complete' and exists(" ~ s ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.is_acknowledged)" -%}
-    {%- set is_removed = '(' ~ is_target ~ 'i.instance) and (' ~ e ~ ".what in ('terminate', 'unenlist') or " ~ e ~ ".what = 'complete' and not (" ~ leaves_zombie ~ ')) or ' ~ ends_done ~ ')' -%}
+    {%- set leaves_zombie = e ~ ".what = 'complete' and exists(" ~ s
+        ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.is_acknowledged)" -%}
+    {%- set is_removed = '(' ~ is_target ~ 'i.instance) and (' ~ e ~ ".what in ('terminate', 'unenlist') or " ~ e
+        ~ ".what = 'complete' and not (" ~ leaves_zombie ~ ')) or ' ~ ends_done ~ ')' -%}
     {%- set state_after -%}
         case {{ e }}.what
             when 'ready' then 1
@@ -41,8 +45,10 @@
             else i.state
         end
     {%- endset -%}
-    {%- set founding_state = "case when meant.founds and " ~ e ~ ".what = 'subscribe' then 8 when " ~ e ~ '.is_stopped then 4 else 256 end' -%}
-    {%- set ends_at_once = e ~ ".what = 'message' and " ~ e ~ ".mode = 'plain' and not " ~ e ~ '.is_stopped and not ' ~ e ~ '.is_acknowledged' -%}
+    {%- set founding_state = "case when meant.founds and " ~ e ~ ".what = 'subscribe' then 8 when " ~ e
+        ~ '.is_stopped then 4 else 256 end' -%}
+    {%- set ends_at_once = e ~ ".what = 'message' and " ~ e ~ ".mode = 'plain' and not " ~ e ~ '.is_stopped and not ' ~ e
+        ~ '.is_acknowledged' -%}
     transform(array(transform(array(named_struct(
         'targets', case
             when {{ e }}.what = 'message' and {{ e }}.mode = 'plain' then array({{ e }}.instance)
@@ -71,24 +77,38 @@
         when exists({{ its }}{{ e }}.instance), i -> {{ is_held }}) then 'not_applicable'
     end))[0]), meant -> case
         when meant.problem is not null then {{ box_with('life', s, {
-            'answers': 'concat(' ~ s ~ '.answers, array(' ~ box_struct('answer', {'intake': e ~ '.input_intake', 'place': e ~ '.input_place', 'problem': 'meant.problem'}) ~ '))',
+            'answers': 'concat(' ~ s ~ '.answers, array('
+                ~ box_struct('answer', {'intake': e ~ '.input_intake', 'place': e ~ '.input_place', 'problem': 'meant.problem'}) ~ '))',
         }) }}
         else named_struct(
             'instances', concat(
                 transform(filter({{ s }}.instances, i -> not (meant.founds and i.instance = {{ e }}.instance and {{ e }}.mode = 'plain') and not {{ is_removed }}), i -> {{ box_with('instance', 'i', {
                     'state': 'case when ' ~ is_target ~ 'i.instance) then ' ~ state_after ~ ' else i.state end',
-                    'reason': 'case when not ' ~ is_target ~ 'i.instance) then i.reason when ' ~ e ~ ".what = 'suspend' then 'suspended' when " ~ e ~ ".what = 'failed' then 'delivery_failed' when "
-                        ~ e ~ ".what = 'complete' then 'completed_with_discarded_messages' when " ~ e ~ ".what in ('resume', 'start', 'ready', 'begin', 'dehydrate', 'break') then null else i.reason end",
-                    'changed_us': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what not in ('message', 'delivered', 'subscribe', 'unsubscribe') then " ~ e ~ '.at.us else i.changed_us end',
-                    'process_id': 'case when ' ~ is_target ~ 'i.instance) then case ' ~ e ~ ".what when 'begin' then " ~ e ~ ".process_id when 'break' then i.process_id when 'message' then i.process_id when 'delivered' then i.process_id when 'subscribe' then i.process_id when 'unsubscribe' then i.process_id end else i.process_id end",
-                    'error_code': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('suspend', 'failed') then " ~ e ~ '.error_code when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('resume', 'start', 'complete') then null else i.error_code end",
-                    'error_description': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('suspend', 'failed') then " ~ e ~ '.error_description when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('resume', 'start', 'complete') then null else i.error_description end",
-                    'reference_count': 'i.reference_count + case when ' ~ e ~ ".what = 'message' and " ~ is_target ~ 'i.instance) then 1 else 0 end',
+                    'reason': 'case when not ' ~ is_target ~ 'i.instance) then i.reason when ' ~ e
+                        ~ ".what = 'suspend' then 'suspended' when " ~ e ~ ".what = 'failed' then 'delivery_failed' when "
+                        ~ e ~ ".what = 'complete' then 'completed_with_discarded_messages' when " ~ e
+                        ~ ".what in ('resume', 'start', 'ready', 'begin', 'dehydrate', 'break') then null else i.reason end",
+                    'changed_us': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e
+                        ~ ".what not in ('message', 'delivered', 'subscribe', 'unsubscribe') then " ~ e ~ '.at.us else i.changed_us end',
+                    'process_id': 'case when ' ~ is_target ~ 'i.instance) then case ' ~ e ~ ".what when 'begin' then " ~ e
+                        ~ ".process_id when 'break' then i.process_id when 'message' then i.process_id when 'delivered' then i.process_id"
+                        " when 'subscribe' then i.process_id when 'unsubscribe' then i.process_id end else i.process_id end",
+                    'error_code': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('suspend', 'failed') then " ~ e
+                        ~ '.error_code when ' ~ is_target ~ 'i.instance) and ' ~ e
+                        ~ ".what in ('resume', 'start', 'complete') then null else i.error_code end",
+                    'error_description': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('suspend', 'failed') then " ~ e
+                        ~ '.error_description when ' ~ is_target ~ 'i.instance) and ' ~ e
+                        ~ ".what in ('resume', 'start', 'complete') then null else i.error_description end",
+                    'reference_count': 'i.reference_count + case when ' ~ e ~ ".what = 'message' and " ~ is_target
+                        ~ 'i.instance) then 1 else 0 end',
                 }) }}),
                 case when meant.founds and not ({{ ends_at_once }}) then array({{ box_struct('instance', {
-                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'version': e ~ '.version', 'state': founding_state,
+                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'version': e ~ '.version',
+                    'state': founding_state,
                     'reason': 'case when ' ~ e ~ ".what = 'message' and " ~ e ~ ".is_stopped then 'subscription_stopped' end",
-                    'created_us': e ~ '.at.us', 'changed_us': e ~ '.at.us', 'reference_count': 'case when ' ~ e ~ ".what = 'message' then 1 else 0 end",
+                    'created_us': e ~ '.at.us',
+                    'changed_us': e ~ '.at.us',
+                    'reference_count': 'case when ' ~ e ~ ".what = 'message' then 1 else 0 end",
                 }) }}) else array() end
             ),
             'refs', concat(
@@ -103,12 +123,18 @@
                         then {{ box_with('reference', 'r', done) }}
                     when {{ e }}.what = 'complete' and {{ is_target }}r.instance) and not r.is_acknowledged then {{ box_with('reference', 'r', done) }}
                     when {{ e }}.what = 'complete' and {{ is_target }}r.instance) then {{ box_with('reference', 'r', {
-                        'queue': "'QS'", 'reason': "'completed_with_discarded_messages'", 'is_resumable': 'false', 'suspended_us': e ~ '.at.us',
+                        'queue': "'QS'",
+                        'reason': "'completed_with_discarded_messages'",
+                        'is_resumable': 'false',
+                        'suspended_us': e ~ '.at.us',
                         'error_code': 'null', 'error_description': 'null',
                     }) }}
                     when {{ is_freed }} then {{ box_with('reference', 'r', freed) }}
                     when {{ e }}.what in ('suspend', 'failed') and {{ is_target }}r.instance) and r.queue = 'Q' then {{ box_with('reference', 'r', {
-                        'queue': "'QS'", 'reason': "'instance_suspended'", 'is_resumable': e ~ ".what = 'failed' or " ~ e ~ '.is_resumable', 'suspended_us': e ~ '.at.us',
+                        'queue': "'QS'",
+                        'reason': "'instance_suspended'",
+                        'is_resumable': e ~ ".what = 'failed' or " ~ e ~ '.is_resumable',
+                        'suspended_us': e ~ '.at.us',
                     }) }}
                     when {{ e }}.what = 'suspend' and {{ is_target }}r.instance) and not {{ e }}.is_resumable then {{ box_with('reference', 'r', {'is_resumable': 'false'}) }}
                     else r
@@ -134,7 +160,17 @@
                 case
                     when {{ e }}.what = 'message' and {{ e }}.mode = 'line' and meant.founds
                         or {{ e }}.what = 'subscribe' and not exists({{ s }}.spells, p -> {{ waits_here }} and p.instance = {{ e }}.instance)
-                        then array({{ box_struct('spell', {'instance': e ~ '.instance', 'subscription': e ~ '.subscription', 'correlation': e ~ '.correlation', 'from_place': e ~ '.at'}) }})
+                        then array({{
+                             box_struct(
+                                'spell',
+                                {
+                                    'instance': e ~ '.instance',
+                                    'subscription': e ~ '.subscription',
+                                    'correlation': e ~ '.correlation',
+                                    'from_place': e ~ '.at'
+                                }
+                            ) 
+                        }})
                     else array()
                 end
             ),
@@ -143,16 +179,20 @@
                 transform(
                     filter({{ s }}.instances, i -> {{ is_removed }} or {{ is_target }}i.instance) and {{ e }}.what not in ('message', 'delivered', 'subscribe', 'unsubscribe')),
                     i -> {{ box_struct('step', {
-                        'instance': 'i.instance', 'founder': 'i.founder', 'subscription': 'i.subscription', 'at_us': e ~ '.at.us', 'changed_by': e ~ '.said_by',
-                        'state': 'case when ' ~ is_removed ~ ' then case when ' ~ e ~ ".what in ('terminate', 'unenlist') then 128 else 512 end else " ~ state_after ~ ' end',
+                        'instance': 'i.instance', 'founder': 'i.founder', 'subscription': 'i.subscription', 'at_us': e ~ '.at.us',
+                        'changed_by': e ~ '.said_by',
+                        'state': 'case when ' ~ is_removed ~ ' then case when ' ~ e
+                            ~ ".what in ('terminate', 'unenlist') then 128 else 512 end else " ~ state_after ~ ' end',
                     }) }}
                 ),
                 case when meant.founds then array({{ box_struct('step', {
-                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us', 'changed_by': 'coalesce(' ~ e ~ ".said_by, 'routing')",
+                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us',
+                    'changed_by': 'coalesce(' ~ e ~ ".said_by, 'routing')",
                     'state': founding_state,
                 }) }}) else array() end,
                 case when meant.founds and {{ ends_at_once }} then array({{ box_struct('step', {
-                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us', 'changed_by': "'routing'", 'state': 512,
+                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us',
+                    'changed_by': "'routing'", 'state': 512,
                 }) }}) else array() end
             ),
             'answers', case when {{ e }}.input_intake is null then {{ s }}.answers else concat({{ s }}.answers, array({{ box_struct('answer', {'intake': e ~ '.input_intake', 'place': e ~ '.input_place'}) }})) end

@@ -1,7 +1,8 @@
 {% macro lived(events, carried) -%}
     {#-
-        The lives of components through a batch: `events` (component, event) upon what is `carried` of them (int_resequencer__box_carried_forward). One
-        row is a component that something happens to. `followers`: the messages of a convoy at the end, but for the first of these.
+        The lives of components through a batch: `events` (component, event) upon what is `carried` of them
+        (int_resequencer__box_carried_forward). One row is a component that something happens to. `followers`: the messages of a convoy at
+        the end, but for the first of these.
     -#}
     select
         component,

@@ -9,7 +9,8 @@
             {%- do counts.update({row[0]: row[1] | int}) -%}
         {%- endfor -%}
         {%- do log(
-            'resequencer: MessageBox: ' ~ counts.reference ~ ' routed to subscriptions, ' ~ counts.unroutable ~ ' to nobody; ' ~ counts.applied ~ ' actions applied, '
+            'resequencer: MessageBox: ' ~ counts.reference ~ ' routed to subscriptions, ' ~ counts.unroutable ~ ' to nobody; '
+            ~ counts.applied ~ ' actions applied, '
             ~ counts.rejected ~ ' outcomes or actions rejected' ~ (' (resequencer__rejected_inputs)' if counts.rejected else ''), info=true
         ) -%}
     {%- endif -%}

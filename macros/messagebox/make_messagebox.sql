@@ -5,7 +5,9 @@
         {%- set columns = [] -%}
         {%- for column, type in box_types().messagebox.items() -%}{%- do columns.append(column ~ ' ' ~ type) -%}{%- endfor -%}
         {%- do run_query(
-            'create table if not exists ' ~ relation ~ ' (' ~ columns | join(', ') ~ ") using delta partitioned by (disposition, batch_group) tblproperties ('delta.dataSkippingNumIndexedCols' = '0', 'delta.deletedFileRetentionDuration' = '"
+            'create table if not exists ' ~ relation ~ ' (' ~ columns | join(', ')
+            ~ ") using delta partitioned by (disposition, batch_group) tblproperties ('delta.dataSkippingNumIndexedCols' = '0',"
+            " 'delta.deletedFileRetentionDuration' = '"
             ~ version_retention() ~ "', 'delta.logRetentionDuration' = '" ~ version_retention() ~ "')"
         ) -%}
         {%- do adapter.cache_added(relation.incorporate(type='table')) -%}

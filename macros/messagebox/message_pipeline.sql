@@ -5,7 +5,9 @@
     {%- endif -%}
     case
         {%- for pipeline in settings().pipelines %}
-        when {{ 'true' if pipeline.sources is none else 'entity in ' ~ sql_texts(pipeline.sources) if pipeline.sources else 'false' }} then {{ sql_text(pipeline.name) }}
+        when {{
+             'true' if pipeline.sources is none else 'entity in ' ~ sql_texts(pipeline.sources) if pipeline.sources else 'false' 
+        }} then {{ sql_text(pipeline.name) }}
         {%- endfor %}
     end
 {%- endmacro %}

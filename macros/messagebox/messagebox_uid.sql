@@ -1,7 +1,7 @@
 {% macro messagebox_uid(kind, name) -%}
     {#-
-        The uid of a thing of the MessageBox by its name, as SQL: a UUID of version 5 (RFC 9562) in the namespace of its kind. That is the one
-        of its kind's name in uuid5(URL, 'resequencer/messagebox'), which is 04e8d333-d5d1-5575-b262-d34e26f98499.
+        The uid of a thing of the MessageBox by its name, as SQL: a UUID of version 5 (RFC 9562) in the namespace of its kind. That is the
+        one of its kind's name in uuid5(URL, 'resequencer/messagebox'), which is 04e8d333-d5d1-5575-b262-d34e26f98499.
     -#}
     {%- set namespaces = {
         'message': '6a69b393-232a-531b-806e-5194aec424f0',

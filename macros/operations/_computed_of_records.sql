@@ -1,16 +1,22 @@
 {% macro _computed_of_records() -%}
-    {#- All that a run computes of each record, as a relation: intake_cursor, intake, raw_record, computed (JSON). None before its views are there. -#}
+    {#-
+        All that a run computes of each record, as a relation: intake_cursor, intake, raw_record, computed (JSON). None before its views
+        are there.
+    -#}
     {%- set views = {'int_resequencer__routed': '*'} -%}
     {%- if has_subscriptions() -%}
         {%- set patterns = sql_text((_subscription_patterns() + _former_patterns()) | tojson) -%}
         {%- do views.update({
             'int_resequencer__forwarded': '*',
-            'int_resequencer__publications': '*, transform(from_json(' ~ patterns ~ ", 'array<array<string>>'), one -> promoted[one[0]] rlike one[1])",
+            'int_resequencer__publications': '*, transform(from_json(' ~ patterns
+                ~ ", 'array<array<string>>'), one -> promoted[one[0]] rlike one[1])",
         }) -%}
     {%- endif -%}
     {%- set queries = [] -%}
     {%- for view, columns in views.items() if model_relation(view) is not none -%}
-        {%- do queries.append('select intake_cursor, intake, raw_record, to_json(struct(' ~ columns ~ ')) as computed from ' ~ model_relation(view)) -%}
+        {%- do queries.append(
+            'select intake_cursor, intake, raw_record, to_json(struct(' ~ columns ~ ')) as computed from ' ~ model_relation(view)
+        ) -%}
     {%- endfor -%}
     {%- do return('(' ~ queries | join(' union all ') ~ ') as computed_of_records' if queries else none) -%}
 {%- endmacro %}

@@ -3,12 +3,17 @@
     {%- set table = set_aside_table() -%}
     {%- if load_relation(table) is none -%}
         {%- do run_query(
-            'create table if not exists ' ~ table ~ ' (record_hash bigint, settings_hash string, detail string, record_begin string, found_at timestamp)'
+            'create table if not exists ' ~ table
+            ~ ' (record_hash bigint, settings_hash string, detail string, record_begin string, found_at timestamp)'
             ~ " using delta comment 'One row per record over which Spark raises what no SQL can catch, so that no run seeks it again.'"
         ) -%}
         {%- do adapter.cache_added(table) -%}
     {%- endif -%}
-    {%- set values = [hash, sql_text(_computing_hash()), sql_text('the record' ~ raised_over() ~ 'it: ' ~ error), sql_text(record), 'current_timestamp()'] -%}
+    {%- set values = [
+        hash, sql_text(_computing_hash()), sql_text('the record' ~ raised_over() ~ 'it: ' ~ error), sql_text(record), 'current_timestamp()'
+    ] -%}
     {%- do run_query('insert into ' ~ table ~ ' values (' ~ values | join(', ') ~ ')') -%}
-    {%- do exceptions.warn('resequencer: a record is set aside, and becomes a row of resequencer__failure: ' ~ record ~ '\nSpark raises over it: ' ~ error) -%}
+    {%- do exceptions.warn(
+        'resequencer: a record is set aside, and becomes a row of resequencer__failure: ' ~ record ~ '\nSpark raises over it: ' ~ error
+    ) -%}
 {%- endmacro %}

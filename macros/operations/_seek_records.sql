@@ -1,11 +1,12 @@
 {% macro _seek_records(computed, stretch, low, high, found) -%}
     {#-
-        Notes in resequencer__set_aside, and adds to `found`, each record that raises, of those of a stretch whose hash is from `low` to `high`.
-        Hashes are spread evenly, so half of them are half of the records.
+        Notes in resequencer__set_aside, and adds to `found`, each record that raises, of those of a stretch whose hash is from `low` to
+        `high`. Hashes are spread evenly, so half of them are half of the records.
     -#}
     {%- if found | length <= settings().max_undecodable and _error_over_records(computed, stretch, low, high) is not none -%}
         {%- set least, most, record = run_query(
-            'select cast(min(hash) as string), cast(max(hash) as string), min(record) from (select ' ~ record_hash() ~ ' as hash, left(raw_record, 200) as record from '
+            'select cast(min(hash) as string), cast(max(hash) as string), min(record) from (select ' ~ record_hash()
+            ~ ' as hash, left(raw_record, 200) as record from '
             ~ raw_records(model_relation('resequencer__arrivals')) ~ ' where ' ~ stretch ~ ') where hash >= ' ~ low ~ ' and hash <= ' ~ high
         ).rows[0] -%}
         {%- if least != most -%}

@@ -3,8 +3,11 @@
         Stops the run where a place for files cannot be listed. A place in which Spark finds no path is fine once the manifest
         in `model` has a file from there. Before that, the path may be mistyped: a folder is an error, and a glob is a warning.
     -#}
-    {%- for name, value in lower_options(landing).items() if name in ['encoding', 'charset'] and has_python() and not adapter.is_encoding(value) -%}
-        {%- do setting_error(landing.setting ~ '.options.' ~ name, 'is ' ~ value | tojson, 'the name of an encoding, such as UTF-8, UTF-16 or windows-1252') -%}
+    {%- for name, value in lower_options(landing).items()
+        if name in ['encoding', 'charset'] and has_python() and not adapter.is_encoding(value) -%}
+        {%- do setting_error(
+            landing.setting ~ '.options.' ~ name, 'is ' ~ value | tojson, 'the name of an encoding, such as UTF-8, UTF-16 or windows-1252'
+        ) -%}
     {%- endfor -%}
     {%- set place = landing_place(landing) -%}
     {%- if listing_rows(landing, place, 'select 1 as listed from (' ~ landing_listing(landing, place) ~ ') limit 0') is none -%}
@@ -14,9 +17,14 @@
             ~ ' rlike ' ~ sql_text(modules.re.escape(place.folder.path) ~ place.glob ~ '(?:/|$)') ~ ' limit 1'
         ).rows -%}
         {%- if not has_read and place.is_glob -%}
-            {%- do exceptions.warn(landing.setting ~ '.path is ' ~ landing.path ~ ', which matches nothing, and no file has been read from there yet. Check the path.') -%}
+            {%- do exceptions.warn(
+                landing.setting ~ '.path is ' ~ landing.path
+                ~ ', which matches nothing, and no file has been read from there yet. Check the path.'
+            ) -%}
         {%- elif not has_read -%}
-            {%- do setting_error(landing.setting, 'cannot be read: ' ~ landing.path ~ ' does not exist', 'a folder, file or glob that exists') -%}
+            {%- do setting_error(
+                landing.setting, 'cannot be read: ' ~ landing.path ~ ' does not exist', 'a folder, file or glob that exists'
+            ) -%}
         {%- endif -%}
     {%- endif -%}
 {%- endmacro %}

@@ -25,11 +25,14 @@
     {%- for some in times | batch(1000) -%}
         {%- set literals = [] -%}
         {%- for text in some -%}{%- do literals.append('(' ~ loop.index0 ~ ', ' ~ sql_text(text) ~ ')') -%}{%- endfor -%}
-        {%- set query = 'select min(place) from values ' ~ literals | join(', ') ~ ' as given (place, text) where (' ~ as_utc_timestamp('text') ~ ') is null' -%}
+        {%- set query = 'select min(place) from values ' ~ literals | join(', ') ~ ' as given (place, text) where ('
+            ~ as_utc_timestamp('text') ~ ') is null' -%}
         {%- set wrong = run_query(query).rows[0][0] -%}
         {%- if wrong is not none -%}
             {%- set text = some[wrong | int] -%}
-            {%- do setting_error(times[text], 'is ' ~ text | tojson ~ ', which is no time', 'a time such as 2026-01-31T12:00:00Z; or another type') -%}
+            {%- do setting_error(
+                times[text], 'is ' ~ text | tojson ~ ', which is no time', 'a time such as 2026-01-31T12:00:00Z; or another type'
+            ) -%}
         {%- endif -%}
     {%- endfor -%}
 {%- endmacro %}

@@ -1,5 +1,8 @@
 {% macro check_variable_names() -%}
-    {#- Stops the run over a variable that is meant as a setting and is none. Only the sparksession adapter can list those of dbt_project.yml. -#}
+    {#-
+        Stops the run over a variable that is meant as a setting and is none. Only the sparksession adapter can list those of
+        dbt_project.yml.
+    -#}
     {%- set known = known_settings() -%}
     {%- set of_project = adapter.project_variable_names() if execute and adapter.type() == 'sparksession' else [] -%}
     {%- for place, names in {'--vars': invocation_args_dict.get('vars', {}), 'dbt_project.yml: vars': of_project}.items() -%}

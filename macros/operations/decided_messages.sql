@@ -1,5 +1,8 @@
 {% macro decided_messages(ledger) -%}
-    {#- A query without its end, to which conditions are added: the messages of the ledger with their verdicts, and those held as of the newest batch. -#}
+    {#-
+        A query without its end, to which conditions are added: the messages of the ledger with their verdicts, and those held as of the
+        newest batch.
+    -#}
     select * from {{ ledger }}
     where
         (

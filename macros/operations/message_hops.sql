@@ -1,16 +1,21 @@
 {% macro message_hops(message_id, ruleset=none, sequence=none) -%}
     {#-
-        A query: the hops of a message, one row each, in order: ruleset, sequence_id, at, hop, what, batch_id. Those of all messages with this id,
-        or of those of one ruleset and sequence. For `dbt show --inline`; `make why` prints it. It reads the ledger's history.
+        A query: the hops of a message, one row each, in order: ruleset, sequence_id, at, hop, what, batch_id. Those of all messages with
+        this id, or of those of one ruleset and sequence. For `dbt show --inline`; `make why` prints it. It reads the ledger's history.
     -#}
-    {%- set ledger, arrivals, attempts = model_relation('resequencer__ledger'), model_relation('resequencer__arrivals'), model_relation('resequencer__delivery_attempts') -%}
+    {%- set ledger, arrivals, attempts = model_relation('resequencer__ledger'), model_relation('resequencer__arrivals'),
+        model_relation('resequencer__delivery_attempts') -%}
     {%- set found, unrouted = model_relation('resequencer__find_subscriptions'), model_relation('resequencer__routing_failure') -%}
     {%- if ledger is none -%}
         {%- do return('select null as hop where false') -%}
     {%- endif -%}
     {%- set asked = ['message_id = ' ~ sql_text(message_id)] -%}
-    {%- for column, value in {'ruleset': ruleset, 'sequence_id': sequence}.items() if value is not none -%}{%- do asked.append(column ~ ' = ' ~ sql_text(value)) -%}{%- endfor -%}
-    {%- set place = "concat('partition ', files.file_path, " ~ sql_text(' of ' ~ settings().landing.relation) ~ ')' if settings().landing.format == 'table' else 'files.file_path' -%}
+    {%- for column, value in {'ruleset': ruleset, 'sequence_id': sequence}.items() if value is not none -%}
+        {%- do asked.append(column ~ ' = ' ~ sql_text(value)) -%}
+    {%- endfor -%}
+    {%- set place = "concat('partition ', files.file_path, " ~ sql_text(' of ' ~ settings().landing.relation) ~ ')'
+    if settings().landing.format == 'table'
+        else 'files.file_path' -%}
     {%- set common = 'entries.ruleset, entries.sequence_id, entries.intake, entries.place' %}
     with entries as (
         {{ decided_messages(ledger) }} and {{ asked | join(' and ') }}

@@ -6,7 +6,9 @@
     {%- if execute -%}
         {%- set relations = {} -%}
         {%- for node in graph.nodes.values() if node.package_name == 'resequencer' and node.resource_type == 'model' -%}
-            {%- do relations.update({node.name: adapter.get_relation(database=node.database, schema=node.schema, identifier=node.alias)}) -%}
+            {%- do relations.update({
+                node.name: adapter.get_relation(database=node.database, schema=node.schema, identifier=node.alias)
+            }) -%}
         {%- endfor -%}
         {%- if relations.get('resequencer__missing_ranges') is none -%}
             {%- do exceptions.raise_compiler_error('There is nothing to sum up yet: run dbt run first.') -%}
@@ -38,7 +40,8 @@
             ~ ' case when completeness.epoch = position.epoch then position.pending_count else 0 end as pending_count,'
             ~ ' count(*) over () as incomplete_count'
             ~ ' from ' ~ relations.resequencer__sequence_completeness ~ ' as completeness'
-            ~ ' inner join (select ruleset, sequence_id, epoch, min_by(struct(range_start, range_end), range_start) as gap from ' ~ relations.resequencer__missing_ranges ~ ' group by ruleset, sequence_id, epoch) as gaps'
+            ~ ' inner join (select ruleset, sequence_id, epoch, min_by(struct(range_start, range_end), range_start) as gap from '
+            ~ relations.resequencer__missing_ranges ~ ' group by ruleset, sequence_id, epoch) as gaps'
             ~ ' on gaps.ruleset = completeness.ruleset and gaps.sequence_id = completeness.sequence_id and gaps.epoch = completeness.epoch'
             ~ ' inner join ' ~ relations.resequencer__next_expected ~ ' as position'
             ~ ' on position.ruleset = completeness.ruleset and position.sequence_id = completeness.sequence_id'
@@ -46,7 +49,12 @@
             ~ ' where not completeness.is_complete and coalesce(completeness.missing_count > 0, true)'
             ~ ' order by pending_count desc, completeness.missing_count desc, completeness.sequence_id limit 10'
         ).rows -%}
-        {%- do lines.extend(['', 'Incomplete sequences' ~ (' (the 10 that hold most, of ' ~ incomplete[0][6] ~ ')' if incomplete and incomplete[0][6] > 10 else ''), '--------------------']) -%}
+        {%- do lines.extend([
+            '',
+            'Incomplete sequences'
+            ~ (' (the 10 that hold most, of ' ~ incomplete[0][6] ~ ')' if incomplete and incomplete[0][6] > 10 else ''),
+            '--------------------'
+        ]) -%}
         {%- if not incomplete -%}
             {%- do lines.append('none: nothing is missing') -%}
         {%- else -%}
@@ -54,16 +62,24 @@
         {%- endif -%}
         {%- for row in incomplete -%}
             {%- set range = row[3] | string if row[3] == row[4] else row[3] ~ '-' ~ row[4] -%}
-            {%- do lines.append('%-32s %9s %15s %8s' | format((row[0] ~ ' / ' ~ row[1])[:32], row[2] | int if row[2] is not none else '?', range, row[5])) -%}
+            {%- do lines.append(
+                '%-32s %9s %15s %8s' | format((row[0] ~ ' / ' ~ row[1])[:32], row[2] | int if row[2] is not none else '?', range, row[5])
+            ) -%}
         {%- endfor -%}
 
         {%- set bypassed = run_query(
-            'select ruleset, sequence_id, count(*) over () as bypassed_count from (select *, max(epoch) over (partition by ruleset, sequence_id) as newest_epoch from '
+            'select ruleset, sequence_id, count(*) over () as bypassed_count from (select *, max(epoch) over (partition by ruleset,'
+            ' sequence_id) as newest_epoch from '
             ~ relations.resequencer__session_state
             ~ ") where status_reason = 'all_bypassed' and epoch <=> newest_epoch order by updated_at desc, sequence_id limit 10"
         ).rows -%}
         {%- if bypassed -%}
-            {%- do lines.extend(['', 'Sequences whose last 20 arrivals were all bypassed' ~ (' (the 10 newest, of ' ~ bypassed[0][2] ~ ')' if bypassed | length < bypassed[0][2] | int else ''), '--------------------------------------------------']) -%}
+            {%- do lines.extend([
+                '',
+                'Sequences whose last 20 arrivals were all bypassed'
+                ~ (' (the 10 newest, of ' ~ bypassed[0][2] ~ ')' if bypassed | length < bypassed[0][2] | int else ''),
+                '--------------------------------------------------'
+            ]) -%}
             {%- for row in bypassed -%}{%- do lines.append(row[0] ~ ' / ' ~ row[1]) -%}{%- endfor -%}
             {%- do lines.append('Where their senders begin again under the same id, set restart or reopen (docs/settings.md).') -%}
         {%- endif -%}
@@ -73,7 +89,8 @@
             '------------------',
             'what is missing        select sequence_id, range_start, range_end, status from ' ~ schema ~ '.resequencer__missing_ranges',
             'why is this waiting    select message_id, sequence_id, reason, blocked_by, freed_by from ' ~ schema ~ '.resequencer__pending',
-            'why was this bypassed  select message_id, sequence_id, sequence_number, reason, late_by_ms from ' ~ schema ~ '.resequencer__bypass',
+            'why was this bypassed  select message_id, sequence_id, sequence_number, reason, late_by_ms from ' ~ schema
+            ~ '.resequencer__bypass',
             'what is wrong with it  select message_id, reason, detail from ' ~ schema ~ '.resequencer__failure',
             '(each with: .venv/bin/dbt show --inline "…" --limit 50)',
         ]) -%}

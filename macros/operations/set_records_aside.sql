@@ -1,8 +1,9 @@
 {% macro set_records_aside() -%}
     {#-
-        This project's adapter calls it where Spark has raised an error in a run. It seeks the records that raise it, by halving what is new, notes
-        them in resequencer__set_aside, and makes the decoder's view again, in which they are failures then. Returns how many; 0: no record is the cause.
-        Raises an error at more than resequencer__max_undecodable: those stay noted, and the next run goes on behind them.
+        This project's adapter calls it where Spark has raised an error in a run. It seeks the records that raise it, by halving what is
+        new, notes them in resequencer__set_aside, and makes the decoder's view again, in which they are failures then. Returns how many;
+        0: no record is the cause. Raises an error at more than resequencer__max_undecodable: those stay noted, and the next run goes on
+        behind them.
     -#}
     {%- set computed = _computed_of_records() -%}
     {%- if computed is none or flags.WHICH not in ['run', 'build'] -%}{%- do return(0) -%}{%- endif -%}
@@ -18,14 +19,18 @@
     {%- endfor -%}
     {%- if found -%}
         {%- set decoder = graph.nodes['model.resequencer.stg_resequencer__records'] -%}
-        {%- do run_query('create or replace view ' ~ model_relation(decoder.name) ~ ' as ' ~ adapter.nest_steps(render(decoder.raw_code))) -%}
+        {%- do run_query(
+            'create or replace view ' ~ model_relation(decoder.name) ~ ' as ' ~ adapter.nest_steps(render(decoder.raw_code))
+        ) -%}
     {%- endif -%}
     {%- if found | length > settings().max_undecodable -%}
         {%- do setting_error(
             'resequencer__max_undecodable',
-            'is ' ~ settings().max_undecodable ~ ', and Spark raises an error over ' ~ found | length ~ ' records of this run, or more. These are set aside, and the next run goes on behind them.'
+            'is ' ~ settings().max_undecodable ~ ', and Spark raises an error over ' ~ found | length
+            ~ ' records of this run, or more. These are set aside, and the next run goes on behind them.'
             ~ ' The first: ' ~ found[0].error ~ ' The record: ' ~ found[0].record,
-            'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset or a subscription, is wrong. Correct it and run with --full-refresh, which reads all records again'
+            'higher; but more likely an expression of resequencer__columns, or a pattern of a ruleset or a subscription, is wrong.'
+            ' Correct it and run with --full-refresh, which reads all records again'
             ~ (' (and with resequencer__route_by: newest, or they meet the subscriptions of then)' if has_subscriptions() else '')
         ) -%}
     {%- endif -%}

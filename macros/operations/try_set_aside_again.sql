@@ -1,10 +1,12 @@
 {% macro try_set_aside_again() -%}
     {#-
-        Before a rebuild of the ledger: forgets the records that were set aside under other settings than these, so that they are read again.
-        No other run may: their verdict stands, and views that read them again would raise.
+        Before a rebuild of the ledger: forgets the records that were set aside under other settings than these, so that they are read
+        again. No other run may: their verdict stands, and views that read them again would raise.
     -#}
     {%- set table = set_aside_table() -%}
-    {%- set rebuilt = ['model.resequencer.stg_resequencer__records', 'model.resequencer.resequencer__ledger'] | select('in', selected_resources) | list -%}
+    {%- set rebuilt = [
+        'model.resequencer.stg_resequencer__records', 'model.resequencer.resequencer__ledger'
+    ] | select('in', selected_resources) | list -%}
     {%- if flags.FULL_REFRESH and flags.WHICH in ['run', 'build'] and rebuilt | length == 2 and load_relation(table) is not none -%}
         {%- do run_query('delete from ' ~ table ~ ' where settings_hash <> ' ~ sql_text(_computing_hash())) -%}
     {%- endif -%}

@@ -12,7 +12,9 @@
     {%- do warn_of_retired_settings() -%}
     {%- do warn_of_unscoped_properties(forwarding_rules()) -%}
     {%- if checked.batch is not none and flags.WHICH in ['run', 'build'] -%}
-        {%- do setting_error('resequencer__batch', 'is set in a run, which decides a new batch', 'leave it out; it is for dbt show and dbt compile') -%}
+        {%- do setting_error(
+            'resequencer__batch', 'is set in a run, which decides a new batch', 'leave it out; it is for dbt show and dbt compile'
+        ) -%}
     {%- endif -%}
     {%- if execute -%}
         {%- do check_file_format() -%}
@@ -22,7 +24,11 @@
         {%- if checked.arrivals_relation is not none -%}
             {%- set problem = query_error('select ' ~ checked.arrivals_cursor ~ ' from ' ~ checked.arrivals_relation) -%}
             {%- if problem is not none -%}
-                {%- do setting_error('resequencer__arrivals_relation', 'cannot be read: ' ~ problem, 'a table or view that exists, with resequencer__arrivals_cursor as one of its columns') -%}
+                {%- do setting_error(
+                    'resequencer__arrivals_relation',
+                    'cannot be read: ' ~ problem,
+                    'a table or view that exists, with resequencer__arrivals_cursor as one of its columns'
+                ) -%}
             {%- endif -%}
             {%- do check_columns(record_fields()) -%}
             {%- do check_lookback() -%}
@@ -39,7 +45,9 @@
         {%- for input in [checked.deliveries, checked.actions] if input is not none -%}
             {%- do check_input(input) -%}
         {%- endfor -%}
-        {%- do check_patterns(checked.rulesets, 'resequencer__rulesets' if checked.subscriptions is none else 'resequencer__subscriptions') -%}
+        {%- do check_patterns(
+            checked.rulesets, 'resequencer__rulesets' if checked.subscriptions is none else 'resequencer__subscriptions'
+        ) -%}
         {%- do check_subscriptions(subscription_definitions() or []) -%}
         {%- do warn_of_unreported(subscription_definitions() or []) -%}
         {%- do check_expressions(_message_expressions(checked)) -%}

@@ -24,7 +24,10 @@
         {%- set last = none if is_format_1(last) else last -%}
         {%- if last is not none -%}{%- do moments.append(due_moments(ledger, last)) -%}{%- endif -%}
         {%- if routed is not none -%}
-            {%- do moments.append('select moment.us from ' ~ messagebox_relation() ~ " where disposition in ('after_clock', 'input') and batch_group = " ~ routed.number) -%}
+            {%- do moments.append(
+                'select moment.us from ' ~ messagebox_relation() ~ " where disposition in ('after_clock', 'input') and batch_group = "
+                ~ routed.number
+            ) -%}
         {%- endif -%}
         {%- if requests is not none -%}
             {%- do moments.append('select next_attempt_us from ' ~ requests ~ " where disposition = 'open' and status <> 'given_up'") -%}

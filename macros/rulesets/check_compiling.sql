@@ -7,7 +7,11 @@
         {%- for query in some -%}
             {%- set problem = query_error('select ' ~ query) -%}
             {%- if problem is not none -%}
-                {%- do setting_error(patterns[query].setting, 'has the pattern ' ~ patterns[query].pattern | tojson ~ ', which does not compile: ' ~ problem, patterns[query].remedy) -%}
+                {%- do setting_error(
+                    patterns[query].setting,
+                    'has the pattern ' ~ patterns[query].pattern | tojson ~ ', which does not compile: ' ~ problem,
+                    patterns[query].remedy
+                ) -%}
             {%- endif -%}
         {%- endfor -%}
     {%- endfor -%}

@@ -22,7 +22,9 @@
             }) -%}
         {%- endif -%}
         {%- set substitutions = [] -%}
-        {%- for substitution in ruleset.key_substitution | reject('none') -%}{%- do substitutions.append(('.key_substitution', substitution)) -%}{%- endfor -%}
+        {%- for substitution in ruleset.key_substitution | reject('none') -%}
+            {%- do substitutions.append(('.key_substitution', substitution)) -%}
+        {%- endfor -%}
         {%- for operation in ruleset.format -%}
             {%- set field = '.format[' ~ loop.index0 ~ '].substitution' -%}
             {%- for substitution in operation.substitutions -%}{%- do substitutions.append((field, substitution)) -%}{%- endfor -%}

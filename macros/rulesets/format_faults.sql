@@ -4,8 +4,12 @@
     {%- for ruleset in settings().rulesets -%}
         {%- set faults = [] -%}
         {%- for field, value in format_values(ruleset, step).items() -%}
-            {%- set detail = (('set_properties.' ~ field) if step == 'set' else 'format[' ~ step ~ ']') ~ ' cannot be computed: Spark raises an error over it' -%}
-            {%- do faults.append('case when ' ~ raises(value) ~ " then named_struct('field', " ~ sql_text(field) ~ ", 'detail', " ~ sql_text(detail) ~ ') end') -%}
+            {%- set detail = (('set_properties.' ~ field) if step == 'set' else 'format[' ~ step ~ ']')
+                ~ ' cannot be computed: Spark raises an error over it' -%}
+            {%- do faults.append(
+                'case when ' ~ raises(value) ~ " then named_struct('field', " ~ sql_text(field) ~ ", 'detail', " ~ sql_text(detail)
+                ~ ') end'
+            ) -%}
         {%- endfor -%}
         {%- if faults -%}
             {%- do branches.setdefault('array_compact(array(' ~ faults | join(', ') ~ '))', []).append(sql_text(ruleset.name)) -%}

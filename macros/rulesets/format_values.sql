@@ -10,7 +10,9 @@
         {%- endfor -%}
     {%- elif step < ruleset.format | length -%}
         {%- set operation = ruleset.format[step] -%}
-        {%- set value = namespace(sql=template_expression(operation.template, '') if operation.template is not none else field_expression(operation.field)) -%}
+        {%- set value = namespace(
+            sql=template_expression(operation.template, '') if operation.template is not none else field_expression(operation.field)
+        ) -%}
         {%- for substitution in operation.substitutions -%}
             {%- set value.sql = substitution_expression(value.sql, substitution, on_exit=true) -%}
         {%- endfor -%}

@@ -3,11 +3,15 @@
     {%- set branches = {} -%}
     {%- for ruleset in settings().rulesets -%}
         {%- set values = {} -%}
-        {%- for field, value in format_values(ruleset, step).items() if column == (field if step != 'set' and field in ['body', 'message_type'] else 'properties') -%}
+        {%- for field,
+            value in format_values(ruleset, step).items()
+            if column == (field if step != 'set' and field in ['body', 'message_type'] else 'properties') -%}
             {%- do values.update({field: tried_text(value)}) -%}
         {%- endfor -%}
         {%- if values -%}
-            {%- do branches.setdefault(with_properties(values) if column == 'properties' else values[column], []).append(sql_text(ruleset.name)) -%}
+            {%- do branches.setdefault(
+                with_properties(values) if column == 'properties' else values[column], []
+            ).append(sql_text(ruleset.name)) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- if not branches -%}

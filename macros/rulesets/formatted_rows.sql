@@ -18,7 +18,10 @@
         select
             * except (message_type, properties, body{{ ', format_faults' if with_faults and not loop.first }}),
             {% if with_faults -%}
-            {{ format_faults(step) ~ ' as format_faults' if loop.first else 'concat(format_faults, ' ~ format_faults(step) ~ ') as format_faults' }},
+            {{
+                format_faults(step) ~ ' as format_faults' if loop.first
+                else 'concat(format_faults, ' ~ format_faults(step) ~ ') as format_faults'
+            }},
             {% endif -%}
             {{ formatted_field('message_type', step) }} as message_type,
             {{ formatted_field('properties', step) }} as properties,

@@ -12,7 +12,8 @@
             '(select left_.batch_id, outlets.queue, outlets.capacity, left_.message_count from'
             ~ ' (select ruleset, disposition, batch_id, count(*) as message_count from ' ~ ledger
             ~ " where disposition in ('released', 'bypass', 'failure', 'nohit') group by ruleset, disposition, batch_id) as left_"
-            ~ ' inner join (' ~ outlets_relation() ~ ') as outlets on left_.ruleset <=> outlets.ruleset and left_.disposition = outlets.verdict'
+            ~ ' inner join (' ~ outlets_relation()
+            ~ ') as outlets on left_.ruleset <=> outlets.ruleset and left_.disposition = outlets.verdict'
             ~ ' where outlets.capacity is not null)',
             'batch_id asc', 'message_count'
         ) ~ ') where handover_batch_id > ' ~ batch_number ~ ' limit 1'

@@ -1,5 +1,8 @@
 {% macro key_part_row(ruleset, value) -%}
-    {#- One part of a key (key_part_value) as a row: its value stands in the field that its type has. Numbers and times are decimals here, those of any length text. -#}
+    {#-
+        One part of a key (key_part_value) as a row: its value stands in the field that its type has. Numbers and times are decimals here,
+        those of any length text.
+    -#}
     {%- set field = key_types()[ruleset.key_type].get('field', 'decimal') -%}
     {%- set fields = [] -%}
     {%- for name, type in row_fields().key_part.items() -%}

@@ -56,7 +56,9 @@
     {%- set result = [] -%}
     {%- for names in lookups -%}
         {%- set rows_ = [] -%}
-        {%- for values in lookups[names] -%}{%- do rows_.append({'values': fromjson(values), 'candidates': lookups[names][values]}) -%}{%- endfor -%}
+        {%- for values in lookups[names] -%}
+            {%- do rows_.append({'values': fromjson(values), 'candidates': lookups[names][values]}) -%}
+        {%- endfor -%}
         {%- do result.append({'names': fromjson(names), 'rows': rows_}) -%}
     {%- endfor -%}
     {%- do return({'lookups': result, 'rests': rests, 'places': places} if places else none_found) -%}

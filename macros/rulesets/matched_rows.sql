@@ -53,7 +53,9 @@
                 {%- set cells = [] -%}
                 {%- for value in row['values'] -%}{%- do cells.append(sql_text(value)) -%}{%- endfor -%}
                 {%- set candidates = [] -%}
-                {%- for candidate in row.candidates -%}{%- do candidates.append("named_struct('place', " ~ (candidate[0] + 1) ~ ", 'rest', " ~ candidate[1] ~ ')') -%}{%- endfor %}
+                {%- for candidate in row.candidates -%}
+                    {%- do candidates.append("named_struct('place', " ~ (candidate[0] + 1) ~ ", 'rest', " ~ candidate[1] ~ ')') -%}
+                {%- endfor %}
                 ({{ cells | join(', ') }}, array({{ candidates | join(', ') }})){{ ',' if not loop.last }}
             {%- endfor %}
                 as lookup ({% for name in lookup.names %}value_{{ loop.index }}, {% endfor %}candidates)

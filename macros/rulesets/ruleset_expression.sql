@@ -3,11 +3,14 @@
         SQL that one ruleset stands for. Of a message's columns: order_group, group, has_group (whether there must
         be one), max_ahead_us, key (composite: first_key and second_key, its parts), outlink, claim (id, and whether it claims),
         link (the number that it says it follows or covers), no_group, no_key (what to say where there is none). Of its sort_key: number (a
-        bigint that has its order) or value (of keys that have none), either null where the key is none of its type, and wrong_key (what then to say).
+        bigint that has its order) or value (of keys that have none), either null where the key is none of its type, and wrong_key (what
+        then to say).
     -#}
     {%- if part == 'order_group' -%}
         {#- Where groups have the names of their rulesets, a thousand of them are one expression. -#}
-        {%- do return('ruleset' if ruleset.order_group == ruleset.name and settings().rulesets | length > 1 else sql_text(ruleset.order_group)) -%}
+        {%- do return(
+            'ruleset' if ruleset.order_group == ruleset.name and settings().rulesets | length > 1 else sql_text(ruleset.order_group)
+        ) -%}
     {%- elif part == 'group' -%}
         {%- do return(template_expression(ruleset.group_by)) -%}
     {%- elif part == 'max_ahead_us' -%}
@@ -22,11 +25,15 @@
     {%- elif ruleset.outlink is not none -%}
         {%- do return('cast(null as ' ~ {'number': 'bigint', 'value': row_type('key_value')}.get(part, 'string') ~ ')') -%}
     {%- elif part == 'link' -%}
-        {%- do return('cast(null as string)' if ruleset.mode.link is none else "nullif(" ~ template_expression(ruleset.mode.link) ~ ", '')") -%}
+        {%- do return(
+            'cast(null as string)' if ruleset.mode.link is none else "nullif(" ~ template_expression(ruleset.mode.link) ~ ", '')"
+        ) -%}
     {%- elif part in ['key', 'first_key', 'second_key'] -%}
         {%- set parts = [] -%}
         {%- for template in ruleset.key -%}
-            {%- do parts.append('nullif(' ~ substitution_expression(template_expression(template), ruleset.key_substitution[loop.index0]) ~ ", '')") -%}
+            {%- do parts.append(
+                'nullif(' ~ substitution_expression(template_expression(template), ruleset.key_substitution[loop.index0]) ~ ", '')"
+            ) -%}
         {%- endfor -%}
         {%- if part == 'key' -%}
             {%- do return(parts[0] if parts | length == 1 else 'concat(' ~ parts | join(", '/', ") ~ ')') -%}
@@ -60,7 +67,9 @@
         {%- endif -%}
         {%- do return(lacking_of('group_by', [ruleset.group_by], ['sequence_id'])) -%}
     {%- elif part == 'no_key' -%}
-        {%- do return("'sequence_number, or what key names, is missing'" if ruleset.key == ['##sequence_number##'] else lacking_of('key', ruleset.key)) -%}
+        {%- do return(
+            "'sequence_number, or what key names, is missing'" if ruleset.key == ['##sequence_number##'] else lacking_of('key', ruleset.key)
+        ) -%}
     {%- endif -%}
     {%- do exceptions.raise_compiler_error('A ruleset has no ' ~ part ~ '.') -%}
 {%- endmacro %}

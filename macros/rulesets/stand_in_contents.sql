@@ -10,11 +10,13 @@
         {%- for name, text in given.items() -%}
             {%- if field == 'properties' -%}{%- do texts.append(sql_text(name)) -%}{%- endif -%}
             {%- do texts.append(
-                "replace(replace(" ~ sql_text(text) ~ ", '##sequence_number##', cast(stood_in_number as string)), '##sequence_id##', sequence_id)"
+                "replace(replace(" ~ sql_text(text)
+                ~ ", '##sequence_number##', cast(stood_in_number as string)), '##sequence_id##', sequence_id)"
             ) -%}
         {%- endfor -%}
         {%- do arms.append(
-            " when row_kind = 'stand_in' and message.ruleset = " ~ sql_text(ruleset.name) ~ ' then ' ~ (texts[0] if field == 'body' else 'map(' ~ texts | join(', ') ~ ')')
+            " when row_kind = 'stand_in' and message.ruleset = " ~ sql_text(ruleset.name) ~ ' then '
+            ~ (texts[0] if field == 'body' else 'map(' ~ texts | join(', ') ~ ')')
         ) -%}
     {%- endfor -%}
     {%- do return(arms | join('')) -%}

@@ -1,5 +1,8 @@
 {% macro time_fraction(pattern, text) -%}
-    {#- The digits of a fraction of a second in a text that a time_pattern reads, of which there may be nine; null where they are not found. -#}
+    {#-
+        The digits of a fraction of a second in a text that a time_pattern reads, of which there may be nine; null where they are not
+        found.
+    -#}
     {%- set found, groups = [], [] -%}
     {%- for token in modules.re.finditer("'((?:[^']|'')*)'|([A-Za-z])\\2*|.", pattern, modules.re.DOTALL) -%}
         {%- set part = token.group(0) -%}

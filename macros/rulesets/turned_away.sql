@@ -1,20 +1,34 @@
 {% macro turned_away() -%}
     {#-
-        Why actions have no effect where they never have one, as branches of a case over order_group and report.what: those that end a sequence
-        or let it begin again (int_resequencer__close_and_reset_actions), give up missing numbers (int_resequencer__skip_actions), or drop messages (int_resequencer__drop_actions).
+        Why actions have no effect where they never have one, as branches of a case over order_group and report.what: those that end a
+        sequence or let it begin again (int_resequencer__close_and_reset_actions), give up missing numbers
+        (int_resequencer__skip_actions), or drop messages (int_resequencer__drop_actions).
     -#}
     {%- set branches = [] -%}
     {%- for name, group in order_groups().items() -%}
         {%- if group.session_us is not none -%}
-            {%- do branches.append((name, ['terminate', 'close', 'reset', 'skip', 'gap_fill', 'drop', 'resume', 'resend'], 'with session_timeout there is no sequence to act on')) -%}
+            {%- do branches.append(
+                (
+                    name,
+                    ['terminate', 'close', 'reset', 'skip', 'gap_fill', 'drop', 'resume', 'resend'],
+                    'with session_timeout there is no sequence to act on'
+                )
+            ) -%}
         {%- elif group.linked_by is not none -%}
-            {%- do branches.append((name, ['terminate', 'close', 'reset'], 'with ' ~ group.linked_by ~ ' no sequence ends or begins by an action')) -%}
-            {%- do branches.append((name, ['skip', 'gap_fill'], 'with ' ~ group.linked_by ~ ' no action gives up numbers that have not come')) -%}
+            {%- do branches.append(
+                (name, ['terminate', 'close', 'reset'], 'with ' ~ group.linked_by ~ ' no sequence ends or begins by an action')
+            ) -%}
+            {%- do branches.append(
+                (name, ['skip', 'gap_fill'], 'with ' ~ group.linked_by ~ ' no action gives up numbers that have not come')
+            ) -%}
         {%- elif group.wrap_at is not none and not group.follows -%}
-            {%- set field = 'duplicates: replace' if group.replaces else 'partial_after' if group.partial_us is not none else 'start_after' -%}
+            {%- set field = 'duplicates: replace' if group.replaces else 'partial_after' if group.partial_us is not none
+                else 'start_after' -%}
             {%- do branches.append((name, ['reset'], 'with wrap_at and ' ~ field ~ ' no sequence begins by an action')) -%}
         {%- endif -%}
-        {%- set compared_by = group.linked_by or ('max_gap and on_gap: stand_in' if group.max_gap is not none and group.max_stand_ins is not none) -%}
+        {%- set compared_by = group.linked_by or (
+            'max_gap and on_gap: stand_in' if group.max_gap is not none and group.max_stand_ins is not none
+        ) -%}
         {%- if compared_by and group.session_us is none -%}
             {%- do branches.append((name, ['drop'], 'with ' ~ compared_by ~ ' no action drops what waits')) -%}
         {%- endif -%}

@@ -7,7 +7,8 @@
         {%- do pairs.append(sql_text(name) ~ ', ' ~ values[name]) -%}
     {%- endfor -%}
     {%- do return(
-        'map_concat(map_filter(coalesce(properties, cast(map() as map<string, string>)), (name, value) -> name not in (' ~ names | join(', ') ~ ')),'
+        'map_concat(map_filter(coalesce(properties, cast(map() as map<string, string>)), (name, value) -> name not in ('
+        ~ names | join(', ') ~ ')),'
         ~ ' map_filter(map(' ~ pairs | join(', ') ~ '), (name, value) -> value is not null))'
     ) -%}
 {%- endmacro %}

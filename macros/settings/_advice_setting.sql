@@ -5,11 +5,20 @@
     -#}
     {%- set costs = ['late_cost', 'wait_cost'] | select('in', entry) | list -%}
     {%- for field in ['target_late_rate', 'target_confidence'] if costs and field in entry -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ costs[0] ~ ', and there is one way to choose a bake time', 'leave it out, to advise the cheapest bake time; or leave the costs out') -%}
+        {%- do setting_error(
+            setting ~ '.' ~ field,
+            'is set together with ' ~ costs[0] ~ ', and there is one way to choose a bake time',
+            'leave it out, to advise the cheapest bake time; or leave the costs out'
+        ) -%}
     {%- endfor -%}
     {%- if costs | length == 1 -%}
         {%- set missing = ['late_cost', 'wait_cost'] | reject('in', entry) | first -%}
-        {%- do setting_error(setting ~ '.' ~ missing, 'is not set with ' ~ costs[0], 'a number above 0: what ' ~ ('a message that is late' if missing == 'late_cost' else 'a message costs for each second it waits') ~ ', in the same currency') -%}
+        {%- do setting_error(
+            setting ~ '.' ~ missing,
+            'is not set with ' ~ costs[0],
+            'a number above 0: what ' ~ ('a message that is late' if missing == 'late_cost' else 'a message costs for each second it waits')
+            ~ ', in the same currency'
+        ) -%}
     {%- endif -%}
     {%- do return({
         'target_late_rate': _number_setting(setting ~ '.target_late_rate', entry.get('target_late_rate', 0.01), 1),

@@ -6,6 +6,8 @@
         'duplicates': 'in which no message repeats another',
     } -%}
     {%- for field in unlike if entry.get(field) is not none -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is set for key_type arrival, ' ~ unlike[field], 'leave it out; or give another key_type') -%}
+        {%- do setting_error(
+            setting ~ '.' ~ field, 'is set for key_type arrival, ' ~ unlike[field], 'leave it out; or give another key_type'
+        ) -%}
     {%- endfor -%}
 {%- endmacro %}

@@ -5,7 +5,11 @@
     -#}
     {%- set type = _choice_setting(setting ~ '.type', entry.get('type', 'sort'), ['sort', 'claim']) -%}
     {%- if type == 'claim' and mode.mode != 'baking' -%}
-        {%- do setting_error(setting ~ '.type', 'is claim without messages that bake', 'sort; or give a bake_time, and a key_type of which only the order is known, such as long') -%}
+        {%- do setting_error(
+            setting ~ '.type',
+            'is claim without messages that bake',
+            'sort; or give a bake_time, and a key_type of which only the order is known, such as long'
+        ) -%}
     {%- endif -%}
     {%- if entry.get('time_to_live') is not none and type != 'claim' -%}
         {%- do setting_error(setting ~ '.time_to_live', 'is set for a ruleset that claims nothing', 'leave it out; or give type: claim') -%}

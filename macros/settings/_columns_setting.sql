@@ -1,5 +1,7 @@
 {% macro _columns_setting(value, is_stored=true) -%}
-    {#- The expressions by column. Where records are stored, current_timestamp() is when they were taken in, so a rebuild gives the same. -#}
+    {#-
+        The expressions by column. Where records are stored, current_timestamp() is when they were taken in, so a rebuild gives the same.
+    -#}
     {%- set setting = 'resequencer__columns' -%}
     {%- if value is none -%}
         {%- do return({}) -%}
@@ -12,7 +14,9 @@
             {%- do _unknown_name_error(setting, column, canonical_columns()) -%}
         {%- endif -%}
         {%- if value[column] is none or not (value[column] | string).strip() -%}
-            {%- do setting_error(setting ~ '.' ~ column, 'is empty', 'a Spark SQL expression over the raw record, such as get_json_object(_raw, \'$.id\')') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ column, 'is empty', 'a Spark SQL expression over the raw record, such as get_json_object(_raw, \'$.id\')'
+            ) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- set columns, now = {}, '(?is)(?:current_timestamp|now)\\s*\\(\\s*\\)|current_timestamp\\b' -%}

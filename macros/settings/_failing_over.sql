@@ -1,11 +1,20 @@
 {% macro _failing_over(entry, groups) -%}
-    {#- A ruleset as it is written; where its order group fails over in this run, with no room to hold anything: all of it leaves, lowest key first. -#}
+    {#-
+        A ruleset as it is written; where its order group fails over in this run, with no room to hold anything: all of it leaves, lowest
+        key first.
+    -#}
     {%- if entry is not mapping or entry.get('outlink') is not none or (entry.get('order_group') or entry.get('name')) not in groups -%}
         {%- do return(entry) -%}
     {%- endif -%}
     {%- set keeps = {'on_gap': 'stand_in', 'duplicates': 'replace', 'reopen': 'true', 'hold': 'whole_sequence'} -%}
-    {%- for field, value in entry.items() if value is not none and (keeps.get(field) == value | string | lower or field in ['restart', 'max_gap', 'span_to', 'previous']) -%}
-        {%- do setting_error('resequencer__failover', 'names ' ~ entry.get('name') ~ ', which has ' ~ field ~ ': with that nothing leaves out of turn', 'an order_group without it; or give up what is missing by actions (skip)') -%}
+    {%- for field, value in entry.items() if value is not none and (
+        keeps.get(field) == value | string | lower or field in ['restart', 'max_gap', 'span_to', 'previous']
+    ) -%}
+        {%- do setting_error(
+            'resequencer__failover',
+            'names ' ~ entry.get('name') ~ ', which has ' ~ field ~ ': with that nothing leaves out of turn',
+            'an order_group without it; or give up what is missing by actions (skip)'
+        ) -%}
     {%- endfor -%}
     {%- do return(dict(entry, session_size=0, on_overflow='release')) -%}
 {%- endmacro %}

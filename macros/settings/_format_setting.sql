@@ -21,12 +21,19 @@
         {%- endfor -%}
         {%- set field = operation.get('field') -%}
         {%- if field is not string or not field or (field in canonical_columns() and field not in ['body', 'message_type']) -%}
-            {%- do setting_error(name ~ '.field', 'is ' ~ field | tojson, 'body, message_type, or the name of a property: the other columns say which message it is') -%}
+            {%- do setting_error(
+                name ~ '.field',
+                'is ' ~ field | tojson,
+                'body, message_type, or the name of a property: the other columns say which message it is'
+            ) -%}
         {%- endif -%}
         {%- set substitutions = operation.get('substitution') -%}
-        {%- set substitutions = [] if substitutions is none else [substitutions] if substitutions is string or substitutions is not iterable else substitutions -%}
+        {%- set substitutions = [] if substitutions is none
+            else [substitutions] if substitutions is string or substitutions is not iterable else substitutions -%}
         {%- if operation.get('template') is none and not substitutions -%}
-            {%- do setting_error(name, 'has neither template nor substitution', 'what the field becomes: a template, a substitution, or both') -%}
+            {%- do setting_error(
+                name, 'has neither template nor substitution', 'what the field becomes: a template, a substitution, or both'
+            ) -%}
         {%- endif -%}
         {%- set checked = [] -%}
         {%- for substitution in substitutions -%}

@@ -11,10 +11,14 @@
         {%- do return(dict(landing, relation=none) if landing is not none else none) -%}
     {%- endif -%}
     {%- for field in value if field != 'relation' -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is set together with relation', 'leave it out; or leave relation out, to read files') -%}
+        {%- do setting_error(
+            setting ~ '.' ~ field, 'is set together with relation', 'leave it out; or leave relation out, to read files'
+        ) -%}
     {%- endfor -%}
     {%- if value.relation is not string or not modules.re.fullmatch('[\\w`.-]+', value.relation) -%}
-        {%- do setting_error(setting ~ '.relation', 'is ' ~ value.relation | tojson, 'the name of a table or view, such as raw.outcomes') -%}
+        {%- do setting_error(
+            setting ~ '.relation', 'is ' ~ value.relation | tojson, 'the name of a table or view, such as raw.outcomes'
+        ) -%}
     {%- endif -%}
     {%- do return({'setting': setting, 'relation': value.relation}) -%}
 {%- endmacro %}

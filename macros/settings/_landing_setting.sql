@@ -4,9 +4,13 @@
         {%- do return(none) -%}
     {%- endif -%}
     {%- if value is not mapping -%}
-        {%- do setting_error(setting, 'is not a mapping', '{format: json|csv|parquet|avro|text|kafka, path: …, options: {…}, schema: …}') -%}
+        {%- do setting_error(
+            setting, 'is not a mapping', '{format: json|csv|parquet|avro|text|kafka, path: …, options: {…}, schema: …}'
+        ) -%}
     {%- endif -%}
-    {%- set fields = ['format', 'path', 'options', 'schema'] + (['records', 'read_once', 'max_record_size'] if setting == 'resequencer__landing' else []) -%}
+    {%- set fields = ['format', 'path', 'options', 'schema'] + (
+        ['records', 'read_once', 'max_record_size'] if setting == 'resequencer__landing' else []
+    ) -%}
     {%- for field in value if field not in fields -%}
         {%- do _unknown_name_error(setting, field, fields) -%}
     {%- endfor -%}
@@ -26,31 +30,47 @@
     {%- for option in options if not modules.re.fullmatch('[\\w.]+', option | string) -%}
         {%- do setting_error(setting ~ '.options', 'has the option ' ~ option | tojson, "the names of Spark's own options") -%}
     {%- endfor -%}
-    {%- for option, given in options.items() if format == 'csv' and option | lower in ['quote', 'escape', 'comment'] and given | string | length > 1 -%}
+    {%- for option,
+        given in options.items() if format == 'csv' and option | lower in ['quote', 'escape', 'comment'] and given | string | length > 1 -%}
         {%- do setting_error(setting ~ '.options.' ~ option, 'is ' ~ given | tojson, 'one character') -%}
     {%- endfor -%}
     {%- for option in options if option | lower == 'ignorecorruptfiles' -%}
-        {%- do setting_error(setting ~ '.options.' ~ option, 'is set', 'leave it out: of a file that cannot be read to its end what can be read is, and the file is a row of resequencer__failure') -%}
+        {%- do setting_error(
+            setting ~ '.options.' ~ option,
+            'is set',
+            'leave it out: of a file that cannot be read to its end what can be read is, and the file is a row of resequencer__failure'
+        ) -%}
     {%- endfor -%}
     {%- set schema = value.get('schema') -%}
     {%- if schema is not none and schema is not string -%}
-        {%- do setting_error(setting ~ '.schema', 'is not text', 'columns as Spark writes them, such as "fcnt bigint, _timestamp bigint"') -%}
+        {%- do setting_error(
+            setting ~ '.schema', 'is not text', 'columns as Spark writes them, such as "fcnt bigint, _timestamp bigint"'
+        ) -%}
     {%- endif -%}
     {%- set records = value.get('records') -%}
     {%- if records is not none and (format not in ['text', 'json'] or records is not string or not records.strip()) -%}
-        {%- do setting_error(setting ~ '.records', 'is ' ~ records | tojson ~ ' with the format ' ~ format, "with the format text or json, SQL of an array of texts over value, such as {{ hl7_messages('value') }}") -%}
+        {%- do setting_error(
+            setting ~ '.records',
+            'is ' ~ records | tojson ~ ' with the format ' ~ format,
+            "with the format text or json, SQL of an array of texts over value, such as {{ hl7_messages('value') }}"
+        ) -%}
     {%- endif -%}
     {%- set max_size = value.get('max_record_size', 32000000) -%}
     {%- if max_size is not integer or max_size < 1000 -%}
-        {%- do setting_error(setting ~ '.max_record_size', 'is ' ~ max_size | tojson, 'a number of characters from 1000, such as 64000000') -%}
+        {%- do setting_error(
+            setting ~ '.max_record_size', 'is ' ~ max_size | tojson, 'a number of characters from 1000, such as 64000000'
+        ) -%}
     {%- endif -%}
     {%- set read_once = setting != 'resequencer__landing' or _boolean_setting(setting ~ '.read_once', value.get('read_once', false)) -%}
     {#- Secrets come from the environment: {{ env_var('KAFKA_JAAS') }}. -#}
     {%- set given = {} -%}
     {#- The readers find records of several lines by themselves. -#}
-    {%- for option in options if option | lower != 'multiline' -%}{%- do given.update({option: with_macros(options[option])}) -%}{%- endfor -%}
+    {%- for option in options if option | lower != 'multiline' -%}
+        {%- do given.update({option: with_macros(options[option])}) -%}
+    {%- endfor -%}
     {%- do return({
-        'setting': setting, 'format': format, 'path': with_macros(path), 'options': given, 'schema': schema, 'records': with_macros(records),
+        'setting': setting, 'format': format, 'path': with_macros(path), 'options': given, 'schema': schema,
+        'records': with_macros(records),
         'read_once': read_once, 'max_record_size': max_size,
     }) -%}
 {%- endmacro %}

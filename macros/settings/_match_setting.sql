@@ -13,18 +13,36 @@
         {%- endif -%}
         {%- set groups = value[field] -%}
         {%- if groups is string or groups is mapping or groups is not iterable -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is not a list', 'a list of groups' ~ (', each a mapping from property to regular expression' if field in ['properties', 'not_properties'] else ', each a list of regular expressions')) -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is not a list',
+                'a list of groups'
+                ~ (
+                    ', each a mapping from property to regular expression' if field in ['properties', 'not_properties']
+                    else ', each a list of regular expressions'
+                )
+            ) -%}
         {%- endif -%}
         {%- for group in groups -%}
             {%- if field in ['properties', 'not_properties'] -%}
                 {%- if group is not mapping or not group -%}
-                    {%- do setting_error(setting ~ '.' ~ field ~ '[' ~ loop.index0 ~ ']', 'is not a mapping', "property: regular expression, such as {type: '^order$'}") -%}
+                    {%- do setting_error(
+                        setting ~ '.' ~ field ~ '[' ~ loop.index0 ~ ']',
+                        'is not a mapping',
+                        "property: regular expression, such as {type: '^order$'}"
+                    ) -%}
                 {%- endif -%}
             {%- elif group is string or group is mapping or group is not iterable or not group -%}
-                {%- do setting_error(setting ~ '.' ~ field ~ '[' ~ loop.index0 ~ ']', 'is not a list', "regular expressions, such as ['urgent']") -%}
+                {%- do setting_error(
+                    setting ~ '.' ~ field ~ '[' ~ loop.index0 ~ ']', 'is not a list', "regular expressions, such as ['urgent']"
+                ) -%}
             {%- endif -%}
             {%- if none in (group.values() if group is mapping else group) -%}
-                {%- do setting_error(setting ~ '.' ~ field ~ '[' ~ loop.index0 ~ ']', 'has an empty pattern', "a regular expression; '' is found in every value, also in an empty one") -%}
+                {%- do setting_error(
+                    setting ~ '.' ~ field ~ '[' ~ loop.index0 ~ ']',
+                    'has an empty pattern',
+                    "a regular expression; '' is found in every value, also in an empty one"
+                ) -%}
             {%- endif -%}
         {%- endfor -%}
         {%- do match.update({field: groups}) -%}

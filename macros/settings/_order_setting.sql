@@ -6,8 +6,15 @@
         {%- do return(orders) -%}
     {%- endif -%}
     {%- if not is_composite or orders | length != 2 -%}
-        {%- do setting_error(setting, 'is a list of ' ~ orders | length ~ ' for a key of ' ~ ('two parts' if is_composite else 'one part'), 'ascending or descending' ~ (', or a list of two, such as [ascending, descending]' if is_composite else '; or give key a list of two')) -%}
+        {%- do setting_error(
+            setting,
+            'is a list of ' ~ orders | length ~ ' for a key of ' ~ ('two parts' if is_composite else 'one part'),
+            'ascending or descending'
+            ~ (', or a list of two, such as [ascending, descending]' if is_composite else '; or give key a list of two')
+        ) -%}
     {%- endif -%}
-    {%- for order in orders -%}{%- do _choice_setting(setting ~ '[' ~ loop.index0 ~ ']', order, ['ascending', 'descending']) -%}{%- endfor -%}
+    {%- for order in orders -%}
+        {%- do _choice_setting(setting ~ '[' ~ loop.index0 ~ ']', order, ['ascending', 'descending']) -%}
+    {%- endfor -%}
     {%- do return(orders | list) -%}
 {%- endmacro %}

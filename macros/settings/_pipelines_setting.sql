@@ -9,10 +9,16 @@
         {%- do return([]) -%}
     {%- endif -%}
     {%- if value is string or value is mapping or value is not iterable -%}
-        {%- do setting_error(setting, 'is not a list of pipelines', 'a list such as [' ~ example ~ ']; left out, messages are routed by all their properties') -%}
+        {%- do setting_error(
+            setting, 'is not a list of pipelines', 'a list such as [' ~ example ~ ']; left out, messages are routed by all their properties'
+        ) -%}
     {%- endif -%}
     {%- if not has_subscriptions -%}
-        {%- do setting_error(setting, 'has no effect without resequencer__subscriptions', 'leave it out; or give subscriptions, which are what messages are routed to') -%}
+        {%- do setting_error(
+            setting,
+            'has no effect without resequencer__subscriptions',
+            'leave it out; or give subscriptions, which are what messages are routed to'
+        ) -%}
     {%- endif -%}
     {%- set fields = ['name', 'from', 'promote', 'message_type'] -%}
     {%- set pipelines = [] -%}
@@ -31,7 +37,11 @@
         {%- endfor -%}
         {%- set sources = [entry['from']] if entry.get('from') is string else entry.get('from') -%}
         {%- if 'from' in entry and (sources is mapping or sources is not iterable or not sources) -%}
-            {%- do setting_error(place ~ '.from', 'is ' ~ entry['from'] | tojson, 'an entity or a list of them, such as [ftp, edi]; left out, the pipeline is for all') -%}
+            {%- do setting_error(
+                place ~ '.from',
+                'is ' ~ entry['from'] | tojson,
+                'an entity or a list of them, such as [ftp, edi]; left out, the pipeline is for all'
+            ) -%}
         {%- endif -%}
         {%- for source in sources or [] -%}
             {%- if source is not string or not source -%}

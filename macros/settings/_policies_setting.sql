@@ -7,9 +7,13 @@
     -#}
     {%- set setting = 'resequencer__policies' -%}
     {%- if value is not none and (value is string or value is mapping or value is not iterable) -%}
-        {%- do setting_error(setting, 'is not a list of policies', 'a list such as [{name: patient, bake_time: 10m}]; left out, there are none') -%}
+        {%- do setting_error(
+            setting, 'is not a list of policies', 'a list such as [{name: patient, bake_time: 10m}]; left out, there are none'
+        ) -%}
     {%- endif -%}
-    {%- set fields = ['name', 'rulesets', 'bake_time', 'on_gap', 'key_type', 'start', 'heartbeat', 'session_size', 'on_overflow', 'duplicates'] -%}
+    {%- set fields = [
+        'name', 'rulesets', 'bake_time', 'on_gap', 'key_type', 'start', 'heartbeat', 'session_size', 'on_overflow', 'duplicates'
+    ] -%}
     {%- set rulesets = rulesets or [{'name': 'default'}] -%}
     {%- set names = rulesets | rejectattr('outlink') | map(attribute='name') | list -%}
     {%- set policies = [] -%}
@@ -28,14 +32,20 @@
         {%- set place = setting ~ ' ' ~ name -%}
         {%- set untried = {
             'session_timeout': 'by which messages leave by other times than their own', 'hold': 'by which a sequence leaves as a whole',
-            'step': 'which its numbers were counted by', 'key': 'by which its keys were read', 'group_by': 'by which its messages were grouped',
-            'order': 'by which its numbers were counted', 'wrap_at': 'by which its numbers were counted', 'wrap_to': 'by which its numbers were counted',
+            'step': 'which its numbers were counted by',
+            'key': 'by which its keys were read',
+            'group_by': 'by which its messages were grouped',
+            'order': 'by which its numbers were counted',
+            'wrap_at': 'by which its numbers were counted',
+            'wrap_to': 'by which its numbers were counted',
             'key_substitution': 'by which its keys were read', 'max_ahead': 'by which its arrivals were dated',
             'start_after': 'by which a sequence begins, whatever its bake time is',
             'span_to': 'by which its messages were read', 'previous': 'by which its messages were read',
         } -%}
         {%- for field in untried if field in entry -%}
-            {%- do setting_error(place ~ '.' ~ field, 'cannot be tried: ' ~ untried[field], 'leave it out; a policy changes ' ~ fields[2:] | join(', ')) -%}
+            {%- do setting_error(
+                place ~ '.' ~ field, 'cannot be tried: ' ~ untried[field], 'leave it out; a policy changes ' ~ fields[2:] | join(', ')
+            ) -%}
         {%- endfor -%}
         {%- for field in entry if field not in fields -%}
             {%- do _unknown_name_error(place, field, fields) -%}
@@ -57,10 +67,20 @@
             {%- do _choice_setting(place ~ '.rulesets', one, names) -%}
         {%- endfor -%}
 
-        {%- set beside = {'bake_time': ['bake_time_min', 'bake_time_max', 'bake_time_initial'], 'on_gap': ['max_stand_ins'], 'start': ['start_after']} -%}
-        {%- if entry.get('key_type', 'sequence') != 'sequence' -%}{%- do beside.update({'key_type': ['start', 'start_after', 'step', 'on_gap', 'max_stand_ins', 'restart', 'max_gap', 'reopen_after', 'span_to', 'previous']}) -%}{%- endif -%}
+        {%- set beside = {
+            'bake_time': ['bake_time_min', 'bake_time_max', 'bake_time_initial'], 'on_gap': ['max_stand_ins'], 'start': ['start_after']
+        } -%}
+        {%- if entry.get('key_type', 'sequence') != 'sequence' -%}
+            {%- do beside.update({
+                'key_type': [
+                    'start', 'start_after', 'step', 'on_gap', 'max_stand_ins', 'restart', 'max_gap', 'reopen_after', 'span_to', 'previous'
+                ]
+            }) -%}
+        {%- endif -%}
         {%- if entry.get('key_type') == 'sequence' -%}{%- do beside.update({'key_type': ['duplicates']}) -%}{%- endif -%}
-        {%- if 'session_size' in entry and entry.session_size is none -%}{%- do beside.update({'session_size': ['on_overflow']}) -%}{%- endif -%}
+        {%- if 'session_size' in entry and entry.session_size is none -%}
+            {%- do beside.update({'session_size': ['on_overflow']}) -%}
+        {%- endif -%}
         {%- set changed = [] -%}
         {%- for ruleset in rulesets -%}
             {%- set merged = dict(ruleset) -%}
@@ -78,13 +98,26 @@
             {%- set before = _ruleset(setting, rulesets[loop.index0]) -%}
             {%- set numbers = ['sequence', 'long'] -%}
             {%- if ruleset.key_type != before.key_type and not (ruleset.key_type in numbers and before.key_type in numbers) -%}
-                {%- do setting_error(place ~ '.key_type', 'is ' ~ ruleset.key_type ~ ' although the keys of ' ~ ruleset.name ~ ' were read as ' ~ before.key_type, 'leave it out; keys that were read as whole numbers of 64 bits may be tried as ' ~ numbers | join(', ')) -%}
+                {%- do setting_error(
+                    place ~ '.key_type',
+                    'is ' ~ ruleset.key_type ~ ' although the keys of ' ~ ruleset.name ~ ' were read as ' ~ before.key_type,
+                    'leave it out; keys that were read as whole numbers of 64 bits may be tried as ' ~ numbers | join(', ')
+                ) -%}
             {%- endif -%}
             {%- if ruleset.key_type != before.key_type and before.step != 1 -%}
-                {%- do setting_error(place ~ '.key_type', 'is ' ~ ruleset.key_type ~ ' although the numbers of ' ~ ruleset.name ~ ' have a step of ' ~ before.step, 'leave it out: of what is off the step, and failed, the number is not kept') -%}
+                {%- do setting_error(
+                    place ~ '.key_type',
+                    'is ' ~ ruleset.key_type ~ ' although the numbers of ' ~ ruleset.name ~ ' have a step of ' ~ before.step,
+                    'leave it out: of what is off the step, and failed, the number is not kept'
+                ) -%}
             {%- endif -%}
-            {%- if ruleset.key_type == 'sequence' and ruleset.start != before.start and (before.step != 1 or before.mode.wrap_at is not none) -%}
-                {%- do setting_error(place ~ '.start', 'is ' ~ ruleset.start ~ ' although the numbers of ' ~ ruleset.name ~ ' were counted from ' ~ before.start, 'leave it out: with a step, and where counters wrap, numbers depend on it') -%}
+            {%- if ruleset.key_type == 'sequence' and ruleset.start != before.start
+                and (before.step != 1 or before.mode.wrap_at is not none) -%}
+                {%- do setting_error(
+                    place ~ '.start',
+                    'is ' ~ ruleset.start ~ ' although the numbers of ' ~ ruleset.name ~ ' were counted from ' ~ before.start,
+                    'leave it out: with a step, and where counters wrap, numbers depend on it'
+                ) -%}
             {%- endif -%}
         {%- endfor -%}
         {%- do policies.append({'name': name, 'rulesets': checked}) -%}

@@ -6,11 +6,15 @@
     {%- set property = _routing_property(setting, name) -%}
     {#- A text is what most conditions are: for thousands of subscriptions it goes without the rest. -#}
     {%- if condition is string -%}
-        {%- do return([{'property': property, 'operator': 'eq', 'ignore_case': false, 'operands': [{'type': 'text', 'value': condition}]}]) -%}
+        {%- do return([{
+            'property': property, 'operator': 'eq', 'ignore_case': false, 'operands': [{'type': 'text', 'value': condition}]
+        }]) -%}
     {%- endif -%}
     {%- set place = setting ~ '.' ~ name -%}
     {%- set options = ['ignore_case', 'type'] -%}
-    {%- set operators = ['eq', 'in', 'ne', 'not_in', 'lt', 'le', 'gt', 'ge', 'exists', 'bits', 'prefix', 'suffix', 'contains', 'pattern'] -%}
+    {%- set operators = [
+        'eq', 'in', 'ne', 'not_in', 'lt', 'le', 'gt', 'ge', 'exists', 'bits', 'prefix', 'suffix', 'contains', 'pattern'
+    ] -%}
     {%- if condition is mapping -%}
         {%- set by_operator = condition -%}
     {%- else -%}
@@ -20,19 +24,30 @@
     {%- if type is not none -%}
         {%- do _choice_setting(place ~ '.type', type, ['text', 'number', 'boolean', 'time']) -%}
     {%- endif -%}
-    {%- set ignore_case = by_operator.get('ignore_case') is not none and _boolean_setting(place ~ '.ignore_case', by_operator.ignore_case) -%}
+    {%- set ignore_case = by_operator.get('ignore_case') is not none
+        and _boolean_setting(place ~ '.ignore_case', by_operator.ignore_case) -%}
     {%- set predicates = [] -%}
     {%- for operator in by_operator if operator not in options -%}
         {%- if operator not in operators -%}
             {#- As they are called elsewhere. -#}
-            {%- set nearest = {'gte': 'ge', 'lte': 'le', 'neq': 'ne', 'nin': 'not_in', 'regex': 'pattern'}.get(operator, nearest_name(operator, operators + options)) -%}
-            {%- do setting_error(place, 'has an unknown operator ' ~ operator ~ ('; did you mean ' ~ nearest ~ '?' if nearest else ''), (operators + options) | join(', ')) -%}
+            {%- set nearest = {
+                'gte': 'ge', 'lte': 'le', 'neq': 'ne', 'nin': 'not_in', 'regex': 'pattern'
+            }.get(operator, nearest_name(operator, operators + options)) -%}
+            {%- do setting_error(
+                place,
+                'has an unknown operator ' ~ operator ~ ('; did you mean ' ~ nearest ~ '?' if nearest else ''),
+                (operators + options) | join(', ')
+            ) -%}
         {%- endif -%}
         {%- set value = by_operator[operator] -%}
         {%- set where = place ~ ('.' ~ operator if condition is mapping else '') -%}
         {%- if operator in ['in', 'not_in'] -%}
             {%- if value is string or value is mapping or value is not iterable or not value -%}
-                {%- do setting_error(where, 'is ' ~ ('empty' if value is iterable and not value else 'not a list'), 'a list of values, such as [eu, us]' ~ ('; exists: false, for messages without the property' if value is none else '')) -%}
+                {%- do setting_error(
+                    where,
+                    'is ' ~ ('empty' if value is iterable and not value else 'not a list'),
+                    'a list of values, such as [eu, us]' ~ ('; exists: false, for messages without the property' if value is none else '')
+                ) -%}
             {%- endif -%}
             {%- set operands = [] -%}
             {%- for one in value -%}
@@ -42,7 +57,12 @@
             {#- What is no number is unlike none: with a text beside it, not_in would hold for numbers only. -#}
             {%- set kinds = operands | map(attribute='type') | unique | list -%}
             {%- if kinds | length > 1 -%}
-                {%- do setting_error(where, 'has a ' ~ kinds | join(' and a ') ~ ', and a property is compared as one of them', 'values of one kind, such as [eu, us], [1, 2] or [\'eu\', \'5\']; or type: text beside ' ~ ('it' if condition is mapping else 'in: [...]') ~ ', by which all are compared as texts') -%}
+                {%- do setting_error(
+                    where,
+                    'has a ' ~ kinds | join(' and a ') ~ ', and a property is compared as one of them',
+                    'values of one kind, such as [eu, us], [1, 2] or [\'eu\', \'5\']; or type: text beside '
+                    ~ ('it' if condition is mapping else 'in: [...]') ~ ', by which all are compared as texts'
+                ) -%}
             {%- endif -%}
         {%- else -%}
             {%- set operands = [_operand(where, operator, value, type)] -%}
@@ -55,7 +75,11 @@
         }) -%}
     {%- endfor -%}
     {%- if not predicates -%}
-        {%- do setting_error(place, 'says nothing that the property has to be', 'a value, a list of values, or operators such as {ge: 5, lt: 7}: ' ~ operators | join(', ')) -%}
+        {%- do setting_error(
+            place,
+            'says nothing that the property has to be',
+            'a value, a list of values, or operators such as {ge: 5, lt: 7}: ' ~ operators | join(', ')
+        ) -%}
     {%- endif -%}
     {%- do return(predicates) -%}
 {%- endmacro %}

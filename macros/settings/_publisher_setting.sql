@@ -3,7 +3,11 @@
     {%- set setting = 'resequencer__publisher' -%}
     {%- set publisher = publisher_expressions() -%}
     {%- if value is not none and value is not mapping -%}
-        {%- do setting_error(setting, 'is not a mapping', "SQL expressions over the columns of a message, such as {user_name: properties['UserName']}, for " ~ publisher | join(', ')) -%}
+        {%- do setting_error(
+            setting,
+            'is not a mapping',
+            "SQL expressions over the columns of a message, such as {user_name: properties['UserName']}, for " ~ publisher | join(', ')
+        ) -%}
     {%- endif -%}
     {%- for field in value or {} -%}
         {%- if field not in publisher -%}

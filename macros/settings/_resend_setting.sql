@@ -5,7 +5,9 @@
     {%- endif -%}
     {%- set fields = ['chunk', 'attempts', 'wait', 'factor', 'most'] -%}
     {%- if value is not mapping -%}
-        {%- do setting_error(setting, 'is not a mapping', 'a mapping such as {chunk: 100, attempts: 5, wait: 30s, factor: 2, most: 1000}; {} is that') -%}
+        {%- do setting_error(
+            setting, 'is not a mapping', 'a mapping such as {chunk: 100, attempts: 5, wait: 30s, factor: 2, most: 1000}; {} is that'
+        ) -%}
     {%- endif -%}
     {%- for field in value if field not in fields -%}
         {%- do _unknown_name_error(setting, field, fields) -%}
@@ -21,7 +23,11 @@
         {%- do setting_error(setting ~ '.wait', 'is 0', 'a duration such as 30s: how long the first attempt is waited for') -%}
     {%- endif -%}
     {%- if checked.factor < 1 or checked.factor > 1000 -%}
-        {%- do setting_error(setting ~ '.factor', 'is ' ~ value.factor, 'a number from 1 to 1000: by how much longer each attempt is waited for than the one before') -%}
+        {%- do setting_error(
+            setting ~ '.factor',
+            'is ' ~ value.factor,
+            'a number from 1 to 1000: by how much longer each attempt is waited for than the one before'
+        ) -%}
     {%- endif -%}
     {%- do return(checked) -%}
 {%- endmacro %}

@@ -20,15 +20,29 @@
         {%- if fields[field] == 0 -%}
             {%- do setting_error(setting ~ '.' ~ name, 'is 0, which is over as it begins', 'a duration such as 10m, or left out') -%}
         {%- endif -%}
-        {%- if var('resequencer__retain', none) is not none and fields[field] > duration_us('resequencer__retain', var('resequencer__retain')) -%}
-            {%- do setting_error(setting ~ '.' ~ name, 'is ' ~ entry[name] ~ ', longer than resequencer__retain remembers (' ~ var('resequencer__retain') ~ ')', 'at most as long; or give a longer resequencer__retain') -%}
+        {%- if var('resequencer__retain', none) is not none
+            and fields[field] > duration_us('resequencer__retain', var('resequencer__retain')) -%}
+            {%- do setting_error(
+                setting ~ '.' ~ name,
+                'is ' ~ entry[name] ~ ', longer than resequencer__retain remembers (' ~ var('resequencer__retain') ~ ')',
+                'at most as long; or give a longer resequencer__retain'
+            ) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- if entry.get('unique_ids') is not none and (entry.get('type') == 'claim' or entry.get('id') is not none) -%}
-        {%- do setting_error(setting ~ '.unique_ids', 'is set together with ' ~ ('type: claim' if entry.get('type') == 'claim' else 'id') ~ ', by which messages of one id belong together', 'leave it out; or leave claims out') -%}
+        {%- do setting_error(
+            setting ~ '.unique_ids',
+            'is set together with ' ~ ('type: claim' if entry.get('type') == 'claim' else 'id')
+            ~ ', by which messages of one id belong together',
+            'leave it out; or leave claims out'
+        ) -%}
     {%- endif -%}
     {%- if fields.reopen_after_us is not none and not reopens -%}
-        {%- do setting_error(setting ~ '.reopen_after', 'is set without reopen: after its end a sequence takes nothing anyway', 'leave it out; or give reopen: true') -%}
+        {%- do setting_error(
+            setting ~ '.reopen_after',
+            'is set without reopen: after its end a sequence takes nothing anyway',
+            'leave it out; or give reopen: true'
+        ) -%}
     {%- endif -%}
     {%- if entry.get('max_gap') is not none -%}
         {%- do fields.update({'max_gap': _integer_setting(setting ~ '.max_gap', entry.max_gap, 1)}) -%}
@@ -36,7 +50,9 @@
     {%- set restart = entry.get('restart') -%}
     {%- if restart is not none -%}
         {%- if restart is not mapping or not restart -%}
-            {%- do setting_error(setting ~ '.restart', 'is not a mapping', 'what shows a new beginning, such as {backward: 100} or {silence: 10m}') -%}
+            {%- do setting_error(
+                setting ~ '.restart', 'is not a mapping', 'what shows a new beginning, such as {backward: 100} or {silence: 10m}'
+            ) -%}
         {%- endif -%}
         {%- for name in restart if name not in restart_fields() -%}
             {%- do _unknown_name_error(setting ~ '.restart', name, restart_fields() | list) -%}
@@ -47,38 +63,72 @@
         {%- for name in ['silence', 'within'] if restart.get(name) is not none -%}
             {%- do fields.update({name ~ '_us': duration_us(setting ~ '.restart.' ~ name, restart[name])}) -%}
             {%- if fields[name ~ '_us'] == 0 -%}
-                {%- do setting_error(setting ~ '.restart.' ~ name, 'is 0, which is over as it begins', 'a duration such as 10m, or left out') -%}
+                {%- do setting_error(
+                    setting ~ '.restart.' ~ name, 'is 0, which is over as it begins', 'a duration such as 10m, or left out'
+                ) -%}
             {%- endif -%}
         {%- endfor -%}
         {%- if restart.get('repeat') is not none -%}
             {%- do fields.update({'begins_by_repeat': _boolean_setting(setting ~ '.restart.repeat', restart.repeat)}) -%}
         {%- endif -%}
-        {%- do fields.update({'restarts': fields.begins_by_repeat or [fields.backward, fields.forward, fields.silence_us] | reject('none') | list | length > 0}) -%}
+        {%- do fields.update({
+            'restarts': fields.begins_by_repeat or [fields.backward, fields.forward, fields.silence_us] | reject('none') | list | length > 0
+        }) -%}
         {%- if not fields.restarts -%}
-            {%- do setting_error(setting ~ '.restart', 'names nothing that shows a new beginning', 'backward, forward, silence or repeat; or leave restart out') -%}
+            {%- do setting_error(
+                setting ~ '.restart',
+                'names nothing that shows a new beginning',
+                'backward, forward, silence or repeat; or leave restart out'
+            ) -%}
         {%- endif -%}
         {%- if fields.within_us is not none and counter_count is none and fields.backward is none and fields.forward is none -%}
-            {%- do setting_error(setting ~ '.restart.within', 'is set, but silence and repeat wait for no confirmation', 'leave it out; or give backward or forward') -%}
+            {%- do setting_error(
+                setting ~ '.restart.within',
+                'is set, but silence and repeat wait for no confirmation',
+                'leave it out; or give backward or forward'
+            ) -%}
         {%- endif -%}
         {%- if fields.forward is not none and fields.max_gap is not none and fields.forward != fields.max_gap -%}
-            {%- do setting_error(setting ~ '.restart.forward', 'is ' ~ fields.forward ~ ' and max_gap ' ~ fields.max_gap, 'the same as max_gap; or leave one of the two out') -%}
+            {%- do setting_error(
+                setting ~ '.restart.forward',
+                'is ' ~ fields.forward ~ ' and max_gap ' ~ fields.max_gap,
+                'the same as max_gap; or leave one of the two out'
+            ) -%}
         {%- endif -%}
     {%- endif -%}
     {%- for field in ['restart', 'max_gap', 'reopen_after'] if entry.get(field) is not none -%}
         {%- if key_type != 'sequence' or entry.get('session_timeout') is not none -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'), 'leave it out: only the numbers of a sequence are compared with those before them') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'),
+                'leave it out: only the numbers of a sequence are compared with those before them'
+            ) -%}
         {%- endif -%}
         {%- if is_composite -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with a key of two parts', 'leave it out; or give a key of one part') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field, 'is set together with a key of two parts', 'leave it out; or give a key of one part'
+            ) -%}
         {%- endif -%}
         {%- for other in ['partial_after', 'start_after'] if entry.get(other) is not none -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ other ~ ', and a message that opens an epoch would have to wait for it', 'leave it out; or leave ' ~ other ~ ' out') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set together with ' ~ other ~ ', and a message that opens an epoch would have to wait for it',
+                'leave it out; or leave ' ~ other ~ ' out'
+            ) -%}
         {%- endfor -%}
         {%- if entry.get('duplicates') == 'replace' -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with duplicates: replace, by which a number that has come is another message later', 'leave it out; or give duplicates: bypass') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set together with duplicates: replace, by which a number that has come is another message later',
+                'leave it out; or give duplicates: bypass'
+            ) -%}
         {%- endif -%}
         {%- if entry.get('session_size') is not none -%}
-            {%- do setting_error(setting ~ '.' ~ field, 'is set together with session_size, which may end an epoch when a run happens to be', 'leave it out; or leave session_size out') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set together with session_size, which may end an epoch when a run happens to be',
+                'leave it out; or leave session_size out'
+            ) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- set unlike = {
@@ -88,17 +138,34 @@
         'bake_time: auto': (entry.get('bake_time') == 'auto', 'by which a bake time may change while a number waits to be confirmed'),
     } -%}
     {%- for name, why in unlike.items() if fields.restarts and why[0] -%}
-        {%- do setting_error(setting ~ '.restart', 'is set together with ' ~ name ~ ', ' ~ why[1], 'leave it out; or leave ' ~ name ~ ' out') -%}
+        {%- do setting_error(
+            setting ~ '.restart', 'is set together with ' ~ name ~ ', ' ~ why[1], 'leave it out; or leave ' ~ name ~ ' out'
+        ) -%}
     {%- endfor -%}
 
     {%- if fields.max_gap is not none and entry.get('bake_time') == 'auto' -%}
-        {%- do setting_error(setting ~ '.max_gap', 'is set together with ' ~ 'bake_time: auto, ' ~ unlike['bake_time: auto'][1], 'leave it out; or give a bake_time of its own') -%}
+        {%- do setting_error(
+            setting ~ '.max_gap',
+            'is set together with ' ~ 'bake_time: auto, ' ~ unlike['bake_time: auto'][1],
+            'leave it out; or give a bake_time of its own'
+        ) -%}
     {%- endif -%}
     {%- if fields.max_gap is not none and entry.get('on_gap') == 'stand_in' and entry.get('expire_after') is not none -%}
-        {%- do setting_error(setting ~ '.max_gap', 'is set together with on_gap: stand_in and expire_after, and where numbers are compared it is not known whether a gap keeps the sequence from expiring', 'leave it out; or leave one of the other two out') -%}
+        {%- do setting_error(
+            setting ~ '.max_gap',
+            'is set together with on_gap: stand_in and expire_after, and where numbers are compared it is not known whether a gap keeps'
+            ' the sequence from expiring',
+            'leave it out; or leave one of the other two out'
+        ) -%}
     {%- endif -%}
-    {%- for field, distance in {'max_gap': fields.max_gap, 'restart.forward': fields.forward}.items() if distance is not none and distance < entry.get('step', 1) | int(1) -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is ' ~ distance ~ ', less than step (' ~ entry.step ~ '), so that no number could follow another', 'at least step: it is a difference of numbers') -%}
+    {%- for field,
+        distance in {'max_gap': fields.max_gap, 'restart.forward': fields.forward}.items()
+        if distance is not none and distance < entry.get('step', 1) | int(1) -%}
+        {%- do setting_error(
+            setting ~ '.' ~ field,
+            'is ' ~ distance ~ ', less than step (' ~ entry.step ~ '), so that no number could follow another',
+            'at least step: it is a difference of numbers'
+        ) -%}
     {%- endfor -%}
 
     {#- Counted round: half the range either way, where nothing is said. -#}
@@ -112,24 +179,42 @@
         {%- endif -%}
         {%- if fields.backward < 0 or fields.backward + fields.forward > counter_count -%}
             {%- set of = 'restart' if fields.restarts else 'max_gap' -%}
-            {%- do setting_error(setting ~ '.' ~ of, 'takes numbers up to ' ~ fields.forward ~ ' ahead and ' ~ [fields.backward, 0] | max ~ ' behind, more than the ' ~ counter_count ~ ' numbers that there are', 'less; by default it is half the range either way') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ of,
+                'takes numbers up to ' ~ fields.forward ~ ' ahead and ' ~ [fields.backward, 0] | max ~ ' behind, more than the '
+                ~ counter_count ~ ' numbers that there are',
+                'less; by default it is half the range either way'
+            ) -%}
         {%- endif -%}
     {%- endif -%}
     {%- if fields.within_us is not none and counter_count is not none and fields.backward + fields.forward > counter_count - 2 -%}
-        {%- do setting_error(setting ~ '.restart.within', 'is set, but of the ' ~ counter_count ~ ' numbers that there are, up to ' ~ fields.forward ~ ' ahead and ' ~ fields.backward ~ ' behind are of the same epoch, and none waits for confirmation', 'leave it out; or give less backward or forward') -%}
+        {%- do setting_error(
+            setting ~ '.restart.within',
+            'is set, but of the ' ~ counter_count ~ ' numbers that there are, up to ' ~ fields.forward ~ ' ahead and ' ~ fields.backward
+            ~ ' behind are of the same epoch, and none waits for confirmation',
+            'leave it out; or give less backward or forward'
+        ) -%}
     {%- endif -%}
     {%- set is_compared = fields.restarts or fields.max_gap is not none or fields.reopen_after_us is not none -%}
-    {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none or entry.get('start_after') is not none -%}
+    {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none
+        or entry.get('start_after') is not none -%}
     {#- With span_to and previous no action ends an epoch (int_resequencer__close_and_reset_actions). -#}
     {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
     {%- if counter_count is not none and reopens and goes_by_itself -%}
         {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}
-        {%- do setting_error(setting ~ '.wrap_at', 'is set together with reopen and ' ~ field ~ ', and its counters are read one after the other then, which ' ~ field ~ ' is not', 'leave it out; or leave reopen or ' ~ field ~ ' out') -%}
+        {%- do setting_error(
+            setting ~ '.wrap_at',
+            'is set together with reopen and ' ~ field ~ ', and its counters are read one after the other then, which ' ~ field ~ ' is not',
+            'leave it out; or leave reopen or ' ~ field ~ ' out'
+        ) -%}
     {%- endif -%}
     {%- do fields.update({
         'follows': key_type == 'sequence' and (
             is_compared or (is_linked and reopens)
-            or (counter_count is not none and not goes_by_itself and not is_linked and (reopens or var('resequencer__actions', none) is not none))
+            or (
+                counter_count is not none and not goes_by_itself and not is_linked
+                and (reopens or var('resequencer__actions', none) is not none)
+            )
         ),
     }) -%}
     {%- do return(fields) -%}

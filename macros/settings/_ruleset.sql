@@ -15,26 +15,45 @@
 
     {%- set key_type = entry.get('key_type', 'sequence') -%}
     {%- if key_type is not string or key_type not in key_types() -%}
-        {%- do setting_error(setting ~ '.key_type', 'is ' ~ key_type | tojson, 'sequence (numbers without gaps), arrival (first in, first out), or one of which only the order is known: ' ~ key_types() | reject('in', ['sequence', 'arrival']) | join(', ')) -%}
+        {%- do setting_error(
+            setting ~ '.key_type',
+            'is ' ~ key_type | tojson,
+            'sequence (numbers without gaps), arrival (first in, first out), or one of which only the order is known: '
+            ~ key_types() | reject('in', ['sequence', 'arrival']) | join(', ')
+        ) -%}
     {%- endif -%}
     {%- set key = _key_setting(setting ~ '.key', entry.get('key', '##arrived_at##' if key_type == 'arrival' else '##sequence_number##')) -%}
     {%- if key_type == 'arrival' -%}{%- do _arrival_setting(setting, entry) -%}{%- endif -%}
     {%- set mode = _mode_setting(setting, entry, key_type, key | length > 1) -%}
     {%- set start = entry.get('start', 1) -%}
     {%- if key_type != 'sequence' and 'start' in entry -%}
-        {%- do setting_error(setting ~ '.start', 'is set for key_type ' ~ key_type, 'leave it out: only key_type sequence begins at a number') -%}
+        {%- do setting_error(
+            setting ~ '.start', 'is set for key_type ' ~ key_type, 'leave it out: only key_type sequence begins at a number'
+        ) -%}
     {%- endif -%}
     {%- if start != 'auto' -%}
         {%- set start = _integer_setting(setting ~ '.start (auto is the other choice)', start) -%}
     {%- elif mode.bake_us is none and mode.start_after_us is none -%}
-        {%- do setting_error(setting ~ '.start', 'is auto without a bake_time' ~ (' that ends' if mode.alarm_us is not none), 'a number; or give start_after, or a bake_time and on_gap: skip: the first release is the smallest number after that time') -%}
+        {%- do setting_error(
+            setting ~ '.start',
+            'is auto without a bake_time' ~ (' that ends' if mode.alarm_us is not none),
+            'a number; or give start_after, or a bake_time and on_gap: skip: the first release is the smallest number after that time'
+        ) -%}
     {%- endif -%}
     {%- if mode.start_after_us is not none and start != 'auto' -%}
-        {%- do setting_error(setting ~ '.start_after', 'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'start ' ~ start), 'leave it out' ~ ('; or give start: auto' if key_type == 'sequence' else ': only key_type sequence begins at a number')) -%}
+        {%- do setting_error(
+            setting ~ '.start_after',
+            'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'start ' ~ start),
+            'leave it out' ~ ('; or give start: auto' if key_type == 'sequence' else ': only key_type sequence begins at a number')
+        ) -%}
     {%- endif -%}
     {%- set lowest = mode.wrap_to or 0 -%}
     {%- if mode.wrap_at is not none and start != 'auto' and not lowest <= start < mode.wrap_at -%}
-        {%- do setting_error(setting ~ '.start', 'is ' ~ start ~ ', which a counter that wraps at ' ~ mode.wrap_at ~ (' to ' ~ lowest if lowest) ~ ' never is', 'from ' ~ lowest ~ ' to ' ~ (mode.wrap_at - 1)) -%}
+        {%- do setting_error(
+            setting ~ '.start',
+            'is ' ~ start ~ ', which a counter that wraps at ' ~ mode.wrap_at ~ (' to ' ~ lowest if lowest) ~ ' never is',
+            'from ' ~ lowest ~ ' to ' ~ (mode.wrap_at - 1)
+        ) -%}
     {%- endif -%}
     {%- if start == 'auto' and entry.get('step', 1) != 1 -%}
         {%- do setting_error(setting ~ '.step', 'is set with start: auto, which knows no number to count from', '1; or give a start') -%}

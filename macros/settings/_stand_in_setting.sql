@@ -25,7 +25,11 @@
             {%- do setting_error(setting ~ '.' ~ name, 'is ' ~ text | tojson, 'text') -%}
         {%- endif -%}
         {%- for part in modules.re.findall('##([^#]+)##', text) if part not in ['sequence_id', 'sequence_number'] -%}
-            {%- do setting_error(setting ~ '.' ~ name, 'names ' ~ part ~ ', which what never came does not have', 'text; of names it may have ##sequence_id## and ##sequence_number##') -%}
+            {%- do setting_error(
+                setting ~ '.' ~ name,
+                'names ' ~ part ~ ', which what never came does not have',
+                'text; of names it may have ##sequence_id## and ##sequence_number##'
+            ) -%}
         {%- endfor -%}
     {%- endfor -%}
     {%- do return({'body': value.get('body'), 'properties': value.get('properties')}) -%}

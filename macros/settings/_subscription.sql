@@ -13,7 +13,11 @@
     {%- endif -%}
     {%- set name = entry.get('name') -%}
     {%- if name is not string or not modules.re.fullmatch('[A-Za-z0-9_.:-]{1,200}', name) -%}
-        {%- do setting_error(setting ~ '.name', 'is missing' if name is none else 'is ' ~ name | string | tojson, 'letters from a to z, digits and any of _ . : -') -%}
+        {%- do setting_error(
+            setting ~ '.name',
+            'is missing' if name is none else 'is ' ~ name | string | tojson,
+            'letters from a to z, digits and any of _ . : -'
+        ) -%}
     {%- endif -%}
     {%- set place = setting.split('[')[0] ~ ' ' ~ name -%}
     {%- set choices = {
@@ -45,10 +49,16 @@
     {%- set correlate = [] if entry.get('correlate') is none else _correlate_setting(place ~ '.correlate', entry.correlate) -%}
     {%- set once = entry.get('once') is not none and _boolean_setting(place ~ '.once', entry.once) -%}
     {%- if is_instance and not correlate -%}
-        {%- do setting_error(place ~ '.correlate', 'is not set with kind: instance, whose instances wait for values', 'names of properties, such as [order_id]; or kind: activation') -%}
+        {%- do setting_error(
+            place ~ '.correlate',
+            'is not set with kind: instance, whose instances wait for values',
+            'names of properties, such as [order_id]; or kind: activation'
+        ) -%}
     {%- endif -%}
     {%- if once and not is_instance -%}
-        {%- do setting_error(place ~ '.once', 'is true without kind: instance', 'leave it out; or give kind: instance, to be over with the first message') -%}
+        {%- do setting_error(
+            place ~ '.once', 'is true without kind: instance', 'leave it out; or give kind: instance, to be over with the first message'
+        ) -%}
     {%- endif -%}
     {%- do subscription.update({'correlate': correlate, 'once': once}) -%}
     {%- if entry.get('ordered') is not none -%}

@@ -26,7 +26,11 @@
             {#- Of objects in columns Spark has made one type, in which a value may be another than it was. -#}
             {%- set value = fromjson(given) if given is string else given if field == 'correlate' else none -%}
             {%- if value is none or value is string -%}
-                {%- do setting_error(input.setting ~ ' ' ~ entry.name ~ '.' ~ field, 'is ' ~ given | tojson ~ ', which is no text of JSON', 'JSON as text' ~ (', such as [{"amount": {"ge": 1000}}]; all; unrouted' if field == 'match')) -%}
+                {%- do setting_error(
+                    input.setting ~ ' ' ~ entry.name ~ '.' ~ field,
+                    'is ' ~ given | tojson ~ ', which is no text of JSON',
+                    'JSON as text' ~ (', such as [{"amount": {"ge": 1000}}]; all; unrouted' if field == 'match')
+                ) -%}
             {%- endif -%}
             {%- do entry.update({field: value}) -%}
         {%- endfor -%}

@@ -7,7 +7,9 @@
         then begin two higher.
     -#}
     {%- set form = 's/regular expression/replacement/ such as s/^0//, with g to replace every match, i for any case' -%}
-    {%- set parts = modules.re.fullmatch('(?s)s([^\\w\\s\\\\])((?:\\\\.|(?!\\1).)*)\\1((?:\\\\.|(?!\\1).)*)\\1(\\w*)', value) if value is string else none -%}
+    {%- set parts = modules.re.fullmatch('(?s)s([^\\w\\s\\\\])((?:\\\\.|(?!\\1).)*)\\1((?:\\\\.|(?!\\1).)*)\\1(\\w*)', value)
+    if value is string
+        else none -%}
     {%- if not parts -%}
         {%- do setting_error(setting, 'is ' ~ value | tojson, form) -%}
     {%- endif -%}
@@ -16,7 +18,11 @@
     {%- endif -%}
     {%- set flags = parts.group(4) -%}
     {%- if modules.re.search('[^gi]', flags) -%}
-        {%- do setting_error(setting, 'is ' ~ value | tojson ~ ', with the flags ' ~ flags, form ~ '; what needs more is an expression in resequencer__columns') -%}
+        {%- do setting_error(
+            setting,
+            'is ' ~ value | tojson ~ ', with the flags ' ~ flags,
+            form ~ '; what needs more is an expression in resequencer__columns'
+        ) -%}
     {%- endif -%}
     {%- set shift = 0 if 'g' in flags else 2 -%}
 
@@ -40,7 +46,9 @@
         {%- else -%}
             {%- set literal = {'\\n': '\n', '\\t': '\t', '\\r': '\r'}.get(token, token[1:] if token | length == 2 else token) -%}
             {#- Java would read a digit behind the number of a group as part of it. -#}
-            {%- do replacement.append('\\' ~ literal if literal in ['\\', '$'] or (after.group and literal in '0123456789') else literal) -%}
+            {%- do replacement.append(
+                '\\' ~ literal if literal in ['\\', '$'] or (after.group and literal in '0123456789') else literal
+            ) -%}
         {%- endif -%}
         {%- set after.group = group or token == '$&' -%}
     {%- endfor -%}

@@ -9,7 +9,10 @@
         {%- do return(none) -%}
     {%- endif -%}
     {%- set value = {} if value is none else value -%}
-    {%- set fields = ['attempts', 'service_time', 'service_variation', 'failure_rate', 'max_attempts', 'wait', 'every', 'consumers', 'most_consumers', 'pressure_levels'] -%}
+    {%- set fields = [
+        'attempts', 'service_time', 'service_variation', 'failure_rate', 'max_attempts', 'wait', 'every', 'consumers', 'most_consumers',
+        'pressure_levels'
+    ] -%}
     {%- if value is not mapping -%}
         {%- do setting_error(setting, 'is not a mapping', 'a mapping such as {service_time: 100ms, wait: 1s}') -%}
     {%- endif -%}
@@ -18,21 +21,33 @@
     {%- endfor -%}
     {%- set attempts = value.get('attempts') -%}
     {%- if attempts is not none and (attempts is not string or not modules.re.fullmatch('[\\w`.-]+', attempts)) -%}
-        {%- do setting_error(setting ~ '.attempts', 'is ' ~ attempts | tojson, 'the name of a table or view of deliveries, such as raw.attempts') -%}
+        {%- do setting_error(
+            setting ~ '.attempts', 'is ' ~ attempts | tojson, 'the name of a table or view of deliveries, such as raw.attempts'
+        ) -%}
     {%- endif -%}
     {%- set is_observed = attempts is not none or has_deliveries -%}
     {%- set has_service_time = value.get('service_time') is not none -%}
     {%- for field in ['service_variation', 'failure_rate'] if is_observed and not has_service_time and field in value -%}
         {%- set remedy = 'leave it out; or set with service_time too, to hold for as long as they tell too little' -%}
-        {%- do setting_error(setting ~ '.' ~ field, 'is set together with ' ~ ('attempts' if attempts is not none else 'resequencer__deliveries') ~ ', which tell it', remedy) -%}
+        {%- do setting_error(
+            setting ~ '.' ~ field,
+            'is set together with ' ~ ('attempts' if attempts is not none else 'resequencer__deliveries') ~ ', which tell it',
+            remedy
+        ) -%}
     {%- endfor -%}
     {%- if not is_observed and not has_service_time -%}
-        {%- do setting_error(setting ~ '.service_time', 'is not set, and neither attempts nor resequencer__deliveries are', 'a duration such as 100ms: what one attempt at a message takes on average') -%}
+        {%- do setting_error(
+            setting ~ '.service_time',
+            'is not set, and neither attempts nor resequencer__deliveries are',
+            'a duration such as 100ms: what one attempt at a message takes on average'
+        ) -%}
     {%- endif -%}
 
     {%- set consumers = value.get('consumers', [1, 2, 4, 8, 16]) -%}
     {%- set pressure_levels = value.get('pressure_levels', [0.5, 1, 1.5, 2]) -%}
-    {%- for field, several in [('consumers', consumers), ('pressure_levels', pressure_levels)] if several is string or several is mapping or several is not iterable or not several -%}
+    {%- for field,
+        several in [('consumers', consumers), ('pressure_levels', pressure_levels)]
+        if several is string or several is mapping or several is not iterable or not several -%}
         {%- do setting_error(setting ~ '.' ~ field, 'is not a list', 'a list of numbers, such as [1, 2, 4]') -%}
     {%- endfor -%}
     {%- set checked = {

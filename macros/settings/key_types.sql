@@ -1,8 +1,10 @@
 {% macro key_types() -%}
     {#-
-        What a key can be; a new type is one more entry. Of `sequence` numbers have no gaps; of all others only the order is known; `arrival` has none at all.
+        What a key can be; a new type is one more entry. Of `sequence` numbers have no gaps; of all others only the order is known;
+        `arrival` has none at all.
           wrong   the words for a key that is not of the type
-          field   the ledger orders by a bigint. A type that has none is ranked by its value, which it keeps as a decimal, a double or a string
+          field   the ledger orders by a bigint. A type that has none is ranked by its value, which it keeps as a decimal, a double or a
+                  string
           value   SQL of that value, `{}` being the key's text; null where it is none. Where a macro reads it instead: key_part_value
 
         An infinity is no key: as a threshold it would make every later one late. -0 is 0. Text is ordered by its bytes in UTF-8.

@@ -19,7 +19,8 @@
             'EnableDeadLetteringOnMessageExpiration': 'on_failure, as in on_failure: dead_letter',
             'DuplicateDetectionHistoryTimeWindow': 'unique_ids', 'RequiresDuplicateDetection': 'unique_ids, as in unique_ids: 10m',
             'SessionId': "group_by, as in group_by: '##sequence_id##'; resequencer__columns says where sequence_id stands",
-            'RequiresSession': 'nothing: all messages belong to a sequence (group_by)', 'ForwardTo': 'resequencer__forwarding, a setting of its own',
+            'RequiresSession': 'nothing: all messages belong to a sequence (group_by)',
+            'ForwardTo': 'resequencer__forwarding, a setting of its own',
             'AutoDeleteOnIdle': 'expire_after', 'SessionIdleTimeout': 'expire_after',
             'LockDuration': "the lease of a processor (docs/processors.md)",
         },
@@ -33,7 +34,9 @@
     } -%}
     {%- set known = {} -%}
     {%- for system in names -%}
-        {%- for name in names[system] -%}{%- do known.update({name | lower: {'here': names[system][name], 'from': system ~ ' ' ~ name}}) -%}{%- endfor -%}
+        {%- for name in names[system] -%}
+            {%- do known.update({name | lower: {'here': names[system][name], 'from': system ~ ' ' ~ name}}) -%}
+        {%- endfor -%}
     {%- endfor -%}
     {%- do return(known) -%}
 {%- endmacro %}

@@ -3,7 +3,9 @@
         A number as the one text it has as a plain decimal: 1000 of 1e3, 007 and 1000.0 without what says nothing; none of what
         is no decimal of at most 20 digits before the point and 18 behind it.
     -#}
-    {%- set parts = modules.re.fullmatch('\\s*([+-]?)(?:([0-9]+)\\.?([0-9]*)|\\.([0-9]+))(?:[eE]([+-]?[0-9]{1,9}))?\\s*', value | string) -%}
+    {%- set parts = modules.re.fullmatch(
+        '\\s*([+-]?)(?:([0-9]+)\\.?([0-9]*)|\\.([0-9]+))(?:[eE]([+-]?[0-9]{1,9}))?\\s*', value | string
+    ) -%}
     {%- if not parts -%}
         {%- do return(none) -%}
     {%- endif -%}

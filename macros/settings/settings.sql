@@ -1,11 +1,13 @@
 {% macro settings() -%}
     {#-
-        All settings of the project, checked and with their defaults: the only place that reads a var. Dozens of macros of each model ask, so
-        the models of a run share one answer. A unit test, and a model of another project, may have vars of its own.
+        All settings of the project, checked and with their defaults: the only place that reads a var. Dozens of macros of each model ask,
+        so the models of a run share one answer. A unit test, and a model of another project, may have vars of its own.
     -#}
     {%- if '_resequencer_settings' not in context -%}
         {%- set is_shared = execute and model.unique_id.startswith('model.resequencer.') -%}
-        {%- do context.update({'_resequencer_settings': remembered('settings', _checked_settings) if is_shared else _checked_settings()}) -%}
+        {%- do context.update({
+            '_resequencer_settings': remembered('settings', _checked_settings) if is_shared else _checked_settings()
+        }) -%}
     {%- endif -%}
     {%- do return(context['_resequencer_settings']) -%}
 {%- endmacro %}

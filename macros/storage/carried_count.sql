@@ -8,7 +8,8 @@
     {%- endif -%}
     {%- set found = run_query(
         "select cast(count_if(disposition <> 'closed') as string), cast(count_if(disposition = 'closed') as string) from " ~ ledger
-        ~ " where disposition = 'closed' or (disposition in " ~ sql_texts(ledger_dispositions().carried) ~ ' and batch_group = ' ~ previous ~ ')'
+        ~ " where disposition = 'closed' or (disposition in " ~ sql_texts(ledger_dispositions().carried) ~ ' and batch_group = ' ~ previous
+        ~ ')'
     ).rows[0] -%}
     {%- do return({'open': found[0] | int, 'closed': found[1] | int}) -%}
 {%- endmacro %}

@@ -5,7 +5,8 @@
         {%- do setting_error(
             'resequencer__retain',
             'has made the ledger forget the batches before ' ~ first ~ ', so --full-refresh would judge sequences without their beginnings',
-            'to run without --full-refresh; or, to start again with what has not been forgotten, drop ' ~ ledger ~ ' first, and delete its folder if that stays'
+            'to run without --full-refresh; or, to start again with what has not been forgotten, drop ' ~ ledger
+            ~ ' first, and delete its folder if that stays'
         ) -%}
     {%- endif -%}
 {%- endmacro %}

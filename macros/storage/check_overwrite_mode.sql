@@ -1,7 +1,7 @@
 {% macro check_overwrite_mode() -%}
     {#-
-        Stops a model before its `insert overwrite` unless that replaces only the partitions that it writes. dbt sets this mode in the session,
-        where a hook can change it, and the whole table would then be replaced by one batch.
+        Stops a model before its `insert overwrite` unless that replaces only the partitions that it writes. dbt sets this mode in the
+        session, where a hook can change it, and the whole table would then be replaced by one batch.
 
         This is a pre-hook, and the hooks of a project that imports this package run after it. So their text is checked too. The
         sparksession adapter checks again at the statement itself.

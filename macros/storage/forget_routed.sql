@@ -1,8 +1,8 @@
 {% macro forget_routed(routed_to, last, referenced) -%}
     {#-
-        Drops what the MessageBox tells of messages whose records are forgotten with its batches up to `routed_to`, and of instances that have
-        ended: of the ingests up to `last`, all but those `referenced`. Statuses stay, and batches. Not where arrivals are a table's rows: of these
-        it is the references that tell what a subscription has got (`backfill`).
+        Drops what the MessageBox tells of messages whose records are forgotten with its batches up to `routed_to`, and of instances that
+        have ended: of the ingests up to `last`, all but those `referenced`. Statuses stay, and batches. Not where arrivals are a table's
+        rows: of these it is the references that tell what a subscription has got (`backfill`).
     -#}
     {%- set box = model_relation('resequencer__messagebox') -%}
     {%- set old = "disposition in ('reference', 'change', 'unroutable', 'applied', 'rejected') and batch_group <= " ~ routed_to -%}
@@ -10,10 +10,12 @@
     {%- set ingest = 'shiftright(coalesce(intake, founder_intake), 24)' -%}
     {%- do run_query(
         'insert into ' ~ box ~ ' replace where ' ~ old ~ ' select * from ' ~ box ~ ' as old_rows where ' ~ old
-        ~ " and (disposition in ('reference', 'change', 'unroutable') and (" ~ ingest ~ ' > ' ~ last ~ ' or ' ~ ingest ~ ' in (' ~ referenced ~ '))'
+        ~ " and (disposition in ('reference', 'change', 'unroutable') and (" ~ ingest ~ ' > ' ~ last ~ ' or ' ~ ingest ~ ' in ('
+        ~ referenced ~ '))'
         ~ " or kind = 'instance' and exists(select 1 from " ~ box ~ " as alive where alive.disposition = 'instance'"
         ~ ' and alive.batch_group = ' ~ newest_messagebox_batch().number
         ~ ' and alive.instance.founder.intake <=> old_rows.founder_intake and alive.instance.founder.place <=> old_rows.founder_place'
-        ~ ' and alive.instance.founder.subscription <=> old_rows.founder_subscription and alive.instance.founder.given <=> old_rows.given_instance))'
+        ~ ' and alive.instance.founder.subscription <=> old_rows.founder_subscription and alive.instance.founder.given <=>'
+        ' old_rows.given_instance))'
     ) -%}
 {%- endmacro %}

@@ -9,7 +9,8 @@
     {%- endif -%}
     {#- As JSON: a ledger of an older version has fewer fields, and is migrated only after the checks that read this. -#}
     {%- set current = run_query(
-        'select to_json(batch), cast(unix_micros(batch.last_clock) as string), typeof(struct(*)) from ' ~ ledger ~ " where disposition = 'current'"
+        'select to_json(batch), cast(unix_micros(batch.last_clock) as string), typeof(struct(*)) from ' ~ ledger
+        ~ " where disposition = 'current'"
     ).rows -%}
     {%- if not current -%}
         {%- do return(none) -%}

@@ -8,7 +8,9 @@
         {%- set number = batch.previous if batch.is_idle else batch.number -%}
         {%- set after = tidy_after(this, number, 'batch_group', "disposition = 'batch'") -%}
         {%- if after is not none -%}
-            {%- do run_query('delete from ' ~ this ~ ' where disposition in ' ~ sql_texts(ledger_dispositions().carried) ~ ' and batch_group < ' ~ number) -%}
+            {%- do run_query(
+                'delete from ' ~ this ~ ' where disposition in ' ~ sql_texts(ledger_dispositions().carried) ~ ' and batch_group < ' ~ number
+            ) -%}
             {%- do forget_batches(this) -%}
             {%- do merge_groups(this, after, number, 'batch_group', ledger_dispositions().kept, 'disposition') -%}
             {%- do remove_old_versions(this) -%}

@@ -6,7 +6,8 @@
     {%- set checked = settings() -%}
     {%- if execute and checked.resend is not none -%}
         {%- set last = run_query(
-            'select cast(max(run_number) as string), cast(max(settled_us) as string) from ' ~ this ~ " where disposition = 'open' and request_id is null"
+            'select cast(max(run_number) as string), cast(max(settled_us) as string) from ' ~ this
+            ~ " where disposition = 'open' and request_id is null"
         ).rows[0] -%}
         {%- set number = last[0] | int -%}
         {%- if number % checked.tidy_every == 0 -%}

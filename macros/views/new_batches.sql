@@ -1,5 +1,8 @@
 {% macro new_batches(relation) -%}
-    {#- What an incremental model has not read yet of an outlet, as a condition on batch_id. Called from other projects: its macros go by full name. -#}
+    {#-
+        What an incremental model has not read yet of an outlet, as a condition on batch_id. Called from other projects: its macros go by
+        full name.
+    -#}
     {%- if not execute or not is_incremental() -%}
         {%- do return('true') -%}
     {%- endif -%}

@@ -18,7 +18,8 @@
     {%- set ordering = policy.rulesets | selectattr('outlink', 'none') | list or policy.rulesets %}
     {%- set modes = order_groups(policy.rulesets).values() | list %}
     {%- set compares = modes | selectattr('follows') | list + modes | rejectattr('unique_us', 'none') | list %}
-    {%- set compared = 'follows, restarts, begins_by_repeat, backward, forward, silence_us, within_us, max_gap, reopen_after_us, unique_us' %}
+    {%- set compared = 'follows, restarts, begins_by_repeat, backward, forward, silence_us, within_us, max_gap,'
+    ' reopen_after_us, unique_us' %}
     select
         {{ sql_text(policy.name) }} as policy,
         rulesets.*,

@@ -7,7 +7,8 @@
 -#}
 {%- macro sparksession__create_table_as(temporary, relation, compiled_code, language='sql') -%}
   {%- if language != 'python' -%}
-    {%- set query = adapter.prepare_steps(compiled_code, model.schema, context.get('after_step')) if has_steps(compiled_code) else compiled_code -%}
+    {%- set query = adapter.prepare_steps(compiled_code, model.schema, context.get('after_step')) if has_steps(compiled_code)
+        else compiled_code -%}
     {%- if temporary or config.get('materialized') != 'incremental' or load_relation(relation) is not none -%}
       {{ return(spark__create_table_as(temporary, relation, query, language)) }}
     {%- endif -%}

@@ -31,7 +31,10 @@
   them has changed.
 -#}
 {%- macro view_definition(query) -%}
-  {%- set parts = [query, config.get('contract').enforced | string, tojson(model.columns), model.description, tojson(config.get('persist_docs')), tojson(config.get('grants')), adapter.sql_settings()] -%}
+  {%- set parts = [
+      query, config.get('contract').enforced | string, tojson(model.columns), model.description, tojson(config.get('persist_docs')),
+      tojson(config.get('grants')), adapter.sql_settings()
+  ] -%}
   {%- for name in model.depends_on.nodes | sort -%}
     {%- set node = graph.nodes.get(name) -%}
     {%- if node is not none -%}
