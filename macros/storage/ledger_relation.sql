@@ -5,9 +5,5 @@
         or another schema is respected.
     -#}
     {%- set ledger = model_relation('resequencer__ledger') if for_rebuild or not flags.FULL_REFRESH else none -%}
-    {#- Only a run adds the column. dbt show must work before that run. -#}
-    {%- if ledger is not none and flags.WHICH in ['show', 'compile'] and passthrough_columns() and not has_passthrough_column(ledger) -%}
-        {%- do return('(select *, cast(null as map<string,string>) as passthrough from ' ~ ledger ~ ')') -%}
-    {%- endif -%}
     {%- do return(ledger if ledger is not none else '(select ' ~ ledger_row({}) ~ ' where false) as ledger') -%}
 {%- endmacro %}

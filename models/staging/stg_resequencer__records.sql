@@ -202,7 +202,8 @@ fenced as (
         file_path,
         decoded.*
     from mapped
-        lateral view inline(array(struct(is_decoded, {{ canonical_columns() | join(', ') }}, null_time, raised{{ and_passthrough() }}))) decoded
+        lateral view inline(array(struct(is_decoded, {{ canonical_columns() | join(', ') }}, null_time, raised
+            {{- and_passthrough() }}))) decoded
 
 ),
 
