@@ -9,8 +9,8 @@ from lint.structure import ROOT, written_out
 
 REASONS = written_out(ROOT / "macros/views/outlet_reasons.sql")
 FOLDERS = ("models/routing", "models/ordering", "models/features", "models/ledger", "macros/modes")
-# These are reasons of rejected outcomes and of filled gaps. No outlet shows them.
-OF_OTHER_ROWS = {"unknown_message", "met"}
+# These are reasons of rejected inputs and of filled gaps. No outlet shows them.
+OF_OTHER_ROWS = {"unknown_message", "unknown_sequence", "no_attempt", "not_applicable", "met"}
 COLUMN = r"(?:\w*reason|rejected_as)\b"
 # A text is a result unless it is compared.
 COMPARED = r"(?:\s=|<>|<=>|distinct from)\s*'\w*'|\bin \([^)]*\)"
@@ -59,3 +59,7 @@ def test_each_reason_is_explained(outlet: str) -> None:
     if outlet == "failure":  # that section links to this one
         explained |= named_in("settings.md", "How records fail")
     assert set(REASONS[outlet]) - explained == set()
+
+
+def test_why_md_has_each_reason_for_a_bypass() -> None:
+    assert set(REASONS["bypass"]) - named_in("why.md", "Other reasons") == set()
