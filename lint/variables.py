@@ -148,6 +148,7 @@ def every_mode(folder: Path) -> dict[str, Any]:
         "resequencer__columns": {"message_type": "concat(message_type, _raw_file)"},
         "resequencer__deliveries": {"format": "csv", "path": str(deliveries)},
         "resequencer__actions": {"format": "json", "path": str(actions)},
+        "resequencer__passthrough_columns": ["region", {"name": "order.amount", "type": "double"}],
         "resequencer__retain": "90d",
         "resequencer__resend": {"chunk": 100, "attempts": 5, "wait": "30s", "factor": 2, "most": 1000},
         "resequencer__advice": True,

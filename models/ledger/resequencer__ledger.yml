@@ -5,7 +5,8 @@ models:
     description: |
       The only state of the ordering, and the only commit of a run: one batch is one run that decided something. How it is decided:
       docs/why.md. Rows within rows (`head`, `gap`, `attempt` and the like): `macros/rows/row_fields.sql` has their fields, `_rows_macros.yml` beside it
-      says what they are. What a row is, its `disposition` says:
+      says what they are. With resequencer__passthrough_columns, a last column `passthrough` holds those fields as texts.
+      What a row is, its `disposition` says:
 
       | disposition | one row per | how long it counts |
       |---|---|---|

@@ -48,7 +48,10 @@ models:
         description: The newest batch; there is no verdict yet.
       - name: reason
         data_type: string
-        description: Why the message is held. The section Reasons of docs/semantics.md explains each value.
+        description: >
+          Why the message is held. Most held messages wait for a lower number: blocked_by names that number, and due_at is when the
+          wait ends. The reason can change from run to run, because it follows the state of the sequence.
+          The section Reasons of docs/semantics.md explains each value.
         data_tests:
           - not_null
           - known_reason:
