@@ -1,6 +1,8 @@
 {% macro _steps_before(step) -%}
     {#- The plain step before a step, and then the feature steps between the two. -#}
     {%- set name = step or model.get('tested_node_unique_id', model.name).rpartition('__')[2] -%}
+    {#- dbt parses a model again only after a change to a macro that it sees called. -#}
+    {%- do [chain(), used_features()] if false -%}
     {%- set before = [] -%}
     {%- for link in remembered('chain', chain) -%}
         {%- if link.step == name -%}{%- do return(before) -%}{%- endif -%}

@@ -36,7 +36,7 @@ final as (
         given_up.redriven_at,
         released.release_position,
         released.epoch
-        {{- and_passthrough_columns('released') }}
+    {{- and_passthrough_columns('released') }}
     from given_up
     inner join released
         on given_up.order_group <=> released.order_group and given_up.intake = released.intake and given_up.place = released.place

@@ -2,12 +2,13 @@
 
 {#-
     The batch's own two rows. `batch`: kept, tells a rebuild which arrivals came when. `current`: in one fixed partition that every run
-    replaces; a reader finds the newest batch without history, and two runs at once always collide on it. Beside them, of an existing table, the
-    rows that were found late (`found`, also by former batches in a rebuild) or too late (`missed`), by their fingerprints.
+    replaces; a reader finds the newest batch without history, and two runs at once always collide on it. Beside them, of an existing
+    table, the rows that were found late (`found`, also by former batches in a rebuild) or too late (`missed`), by their fingerprints.
 -#}
 -- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__routed') }}
 {%- do ref('int_resequencer__lookback_rows') if not execute and feature_enabled('lookback') %}
 {%- set batch = current_batch() %}
+{%- set routed = routed_bounds(batch.get('routed_from') | tojson, batch.get('routed_to') | tojson) %}
 {%- set this_batch -%}
     named_struct(
             'number', cast({{ batch.number }} as bigint),
@@ -21,8 +22,7 @@
             'begins_anew', {{ (batch.begins_anew or false) | tojson }},
             'order_groups', {{ sql_text(order_groups() | tojson) }},
             'arrivals_by', {{ sql_text(batches_by()) }},
-            'arrivals_version', cast({{ batch.get('arrivals_version') | tojson }} as bigint)
-            {{- routed_bounds(batch.get('routed_from') | tojson, batch.get('routed_to') | tojson) }}
+            'arrivals_version', cast({{ batch.get('arrivals_version') | tojson }} as bigint){{ routed }}
         )
 {%- endset %}
 

@@ -98,6 +98,8 @@ unit_tests:
       Times in microseconds. open: two numbers are released, one is held, one is a repeat and one late. closes: the last number has left. goes_on: a message that was held by an earlier run leaves.
       ticks: the last number is ready and leaves at a tick. idle: nothing has changed. acted: at 30 a number is said not to come, at 40 a message is dropped.
       What is not ordered is of no sequence.
+    overrides:
+      macros: {has_mode: false}
     given:
       - input: ref('int_resequencer__verdicts_with_gaps')
         format: sql

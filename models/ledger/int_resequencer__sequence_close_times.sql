@@ -21,13 +21,13 @@ batch as (
 
 threshold_ids as (
 
-    select * from {{ ref_or_empty('int_resequencer__ids_at_threshold') }} as ids_at_threshold
+    select * from {{ ref_or_empty('int_resequencer__ids_at_threshold') }}
 
 ),
 
 delivery_states as (
 
-    select * from {{ ref_or_empty('int_resequencer__delivery_states') }} as delivery_states
+    select * from {{ ref_or_empty('int_resequencer__delivery_states') }}
 
 ),
 

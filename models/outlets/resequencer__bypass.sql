@@ -11,7 +11,7 @@ final as (
         settled_at as bypassed_at,
         reason,
         late_by_ms
-        {{- and_passthrough_columns() }}
+    {{- and_passthrough_columns() }}
     from ledger
     where disposition = 'bypass'
 

@@ -64,7 +64,7 @@ final as (
         reason,
         concat(detail, coalesce(concat(': ', message), ''){{ ", coalesce(in_file, '')" if has_files }}) as detail,
         raw_record
-        {{- and_passthrough_columns() }}
+    {{- and_passthrough_columns() }}
     from explained
 
 )

@@ -33,7 +33,7 @@ departed as (
         left_by.{{ left_at }} as left_at,
         {{ 'left_by.release_position' if verdict == 'released' else 'cast(null as bigint) as release_position' }},
         {{ (of_released if verdict == 'released' else of_others) | join(',\n        ') }}
-        {{- and_passthrough_struct('left_by', of_ledger=false) }}
+    {{- and_passthrough_struct('left_by', of_ledger=false) }}
     from {{ ref('resequencer__' ~ verdict) }} as left_by
     {% if is_reported and verdict == 'released' -%}
     left join in_line
@@ -109,7 +109,7 @@ to_be_delivered as (
         in_line.release_position,
         {{ of_released | join(',\n        ') }},
         coalesce(outlets.outlet, 'released') as outlet
-        {{- and_passthrough_struct('formatted') }}
+    {{- and_passthrough_struct('formatted') }}
     from formatted
     inner join in_line
         on
@@ -141,7 +141,7 @@ to_stand_in as (
         in_line.release_position,
         {{ of_released | join(',\n        ') }},
         coalesce(outlets.outlet, 'released') as outlet
-        {{- and_passthrough('null as passthrough') }}
+    {{- and_passthrough('null as passthrough') }}
     from {{ ref('int_resequencer__held_stand_ins') }} as stand_ins
     inner join in_line
         on
@@ -173,7 +173,7 @@ final as (
         handover_batch_id,
         handover_batch_id <= {{ newest_batch_number() }} as is_handed_over,
         {{ of_delivery | join(',\n        ') }}
-        {{- and_passthrough('passthrough.*') }}
+    {{- and_passthrough('passthrough.*') }}
     from handed_over
     {% if is_reported %}
     union all
@@ -186,7 +186,7 @@ final as (
         cast(null as bigint) as handover_batch_id,
         false as is_handed_over,
         {{ of_delivery | join(',\n        ') }}
-        {{- and_passthrough('passthrough.*') }}
+    {{- and_passthrough('passthrough.*') }}
     from to_be_handed_on
     {% endif %}
 

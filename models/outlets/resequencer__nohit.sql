@@ -8,7 +8,7 @@ final as (
 
     select
         {{ outlet_columns() }}
-        {{- and_passthrough_columns() }}
+    {{- and_passthrough_columns() }}
     from ledger
     where disposition = 'nohit'
 

@@ -46,7 +46,7 @@ final as (
         end as freed_by,
         held_ms,
         due_at
-        {{- and_passthrough_columns() }}
+    {{- and_passthrough_columns() }}
     from held
 
 )

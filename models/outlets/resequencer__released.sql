@@ -24,7 +24,7 @@ final as (
         end as waited_ms,
         coalesce(is_stand_in, false) as is_stand_in,
         epoch
-        {{- and_passthrough_columns() }}
+    {{- and_passthrough_columns() }}
     from formatted
 
 )

@@ -205,7 +205,8 @@ final as (
         {% endif -%}
         rejection.outlet as rejection_outlet,
         rejection.reason as rejection_reason,
-        rejection.detail as rejection_detail{{ and_passthrough() }}
+        rejection.detail as rejection_detail
+    {{- and_passthrough() }}
     from judged
 
 )

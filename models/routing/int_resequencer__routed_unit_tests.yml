@@ -10,6 +10,7 @@ unit_tests:
       Judged in order: undecodable, no_arrival_time, nohit, group, key.
     overrides:
       vars:
+        resequencer__forwarding: null
         resequencer__policies: []
         resequencer__rulesets:
           - {name: urgent, match: {body: [[urgent, '!$'], ['^asap']]}}
@@ -135,6 +136,7 @@ unit_tests:
       with groups. Straight to an outlet without a key.
     overrides:
       vars:
+        resequencer__forwarding: null
         resequencer__policies: []
         resequencer__rulesets:
           - {name: integer, match: {properties: [{type: '^integer$'}]}, key_type: integer}
@@ -311,6 +313,7 @@ unit_tests:
       lacks a single field names that.
     overrides:
       vars:
+        resequencer__forwarding: null
         resequencer__policies: []
         resequencer__columns: {message_type: kind}
     given:
@@ -347,6 +350,7 @@ unit_tests:
       Which of its names group_by or key does not find; and which part of a key of two parts is out of its range, or is no number.
     overrides:
       vars:
+        resequencer__forwarding: null
         resequencer__policies: []
         resequencer__rulesets:
           - {name: pairs, group_by: '##sequence_id##/##y##', key: ['##x##', '##sequence_number##'], key_substitution: ['s/^FY//', 's/^none$//'], wrap_at: 10000, wrap_to: 1, start: 1}

@@ -133,7 +133,8 @@ fields as (
         {{ 'coalesce(' ~ own ~ ', ' ~ stored_times()[name] ~ ')' if is_stored else own }} as {{ quoted_name(name) }},
         {% endfor -%}
         not _is_unreadable as _is_readable,
-        record is not null as _is_decoded{{ and_passthrough(passthrough_texts(fields) ~ ' as _passthrough') }}
+        record is not null as _is_decoded
+    {{- and_passthrough(passthrough_texts(fields) ~ ' as _passthrough') }}
     from exactly
     {% else %}
     select
@@ -181,7 +182,7 @@ mapped as (
         {% endfor -%}
         {{ made_null('arrived_at', fields) }} as null_time,
         {{ raised_columns(types, fields) }} as raised
-        {{- and_passthrough(('_passthrough' if is_parsed else passthrough_texts(fields)) ~ ' as passthrough') }}
+    {{- and_passthrough(('_passthrough' if is_parsed else passthrough_texts(fields)) ~ ' as passthrough') }}
     from {{ 'tried' if risky else 'fields' }}
 
 ),
@@ -202,8 +203,9 @@ fenced as (
         file_path,
         decoded.*
     from mapped
-        lateral view inline(array(struct(is_decoded, {{ canonical_columns() | join(', ') }}, null_time, raised
-            {{- and_passthrough() }}))) decoded
+        lateral view inline(array(struct(
+            is_decoded, {{ canonical_columns() | join(', ') ~ and_passthrough() }}, null_time, raised
+        ))) decoded
 
 ),
 
@@ -243,7 +245,8 @@ typed as (
         {% if has_parts -%}
         cast(parts as string) as parts_text,
         {% endif -%}
-        cast(body as string) as body{{ and_passthrough() }}
+        cast(body as string) as body
+    {{- and_passthrough() }}
     from {{ 'fenced' if owned or risky else 'mapped' }}
 
 ),
@@ -340,7 +343,8 @@ final as (
         {{ typed_parts('given_parts') }} as parts,
         coalesce(undecodable = parts_problem, false) as has_invalid_parts,
         {% endif -%}
-        body{{ and_passthrough() }}
+        body
+    {{- and_passthrough() }}
     from {{ 'judged' if has_parts else 'typed' }}
 
 )
@@ -371,7 +375,8 @@ select
     null as parts,
     false as has_invalid_parts,
     {% endif -%}
-    null as body{{ and_passthrough('null as passthrough') }}
+    null as body
+    {{- and_passthrough('null as passthrough') }}
 from {{ raw_records(arrivals) }}
 where {{ record_hash() }} in ({{ hashes | join(', ') }})
 {% endfor -%}

@@ -94,7 +94,9 @@ def test_messages_are_spread_once_and_sorted_twice_before_the_fence(
             ],
         )
         if not minute:
-            project.run(as_of="2026-03-01T10:00:09Z")
+            # A large first batch creates the table, and then writes narrow files into it.
+            project.run(as_of="2026-03-01T10:00:09Z", compile_from=0)
+            assert len(project.query("describe history {s}.resequencer__ledger")) == 2
     project.run("--select", "resequencer__arrivals", as_of=CLOCK)
     assert project.verdict_counts().get("pending/waiting_for_predecessor", 0) == (0 if numbers[1] == 2 else 2)
     verdicts, rest = parts(project)

@@ -6,9 +6,9 @@
     messages that are tried again later, or that operators decide about. A fold follows these, and no others, in the order of release:
     when each is sent depends on those before it (docs/decisions/0010-facts-win.md). A resume is for the first message it can be about.
 -#}
-{%- set unused_actions %}
+{%- set unused_actions -%}
     filter(actions, report -> report.what <> 'resume' or not exists(holds, hold -> array_contains(hold.acted, report.moment)))
-{% endset %}
+{%- endset %}
 {%- set settled_at %}coalesce(after.course.settled_at, {{ never() }}){% endset %}
 with settling as (
 

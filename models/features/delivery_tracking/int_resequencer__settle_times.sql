@@ -13,7 +13,7 @@ with with_reports as (
 
 silences as (
 
-    select * from {{ ref_or_empty('int_resequencer__idle_periods') }} as idle_periods
+    select * from {{ ref_or_empty('int_resequencer__idle_periods') }}
 
 ),
 

@@ -11,7 +11,7 @@ with entries as (
 
 drops as (
 
-    select * from {{ ref_or_empty('int_resequencer__drop_actions') }} as drop_actions
+    select * from {{ ref_or_empty('int_resequencer__drop_actions') }}
 
 ),
 
@@ -43,7 +43,7 @@ asked as (
             sequence_hash,
             sequence_id,
             null as asks
-        from {{ ref_or_empty('int_resequencer__oversized_gap_candidates') }} as oversized_gap_candidates
+        from {{ ref_or_empty('int_resequencer__oversized_gap_candidates') }}
     ) as known
     group by sequence_hash, sequence_id
 

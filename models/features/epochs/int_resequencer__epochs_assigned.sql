@@ -10,7 +10,7 @@ with entries as (
 
 openings as (
 
-    select * from {{ ref_or_empty('int_resequencer__reopens_folded') }} as reopens_folded
+    select * from {{ ref_or_empty('int_resequencer__reopens_folded') }}
 
 ),
 

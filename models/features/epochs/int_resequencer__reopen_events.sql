@@ -15,13 +15,13 @@ order_groups as (
 
 drops as (
 
-    select * from {{ ref_or_empty('int_resequencer__drop_actions') }} as drop_actions
+    select * from {{ ref_or_empty('int_resequencer__drop_actions') }}
 
 ),
 
 ends_and_resets as (
 
-    select * from {{ ref_or_empty('int_resequencer__close_and_reset_actions') }} as close_and_reset_actions
+    select * from {{ ref_or_empty('int_resequencer__close_and_reset_actions') }}
 
 ),
 

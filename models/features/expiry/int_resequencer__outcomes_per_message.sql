@@ -28,7 +28,7 @@ known as (
         place,
         number,
         course
-    from {{ ref_or_empty('int_resequencer__resend_targets') }} as resend_targets
+    from {{ ref_or_empty('int_resequencer__resend_targets') }}
 
 ),
 

@@ -11,19 +11,19 @@
 {%- set fields = row_fields().linked %}
 
 {#- Phase enter. -#}
-{%- set late_or_duplicate %}
+{%- set late_or_duplicate -%}
     case
         when exists(state.ranges, one -> one.range_start <= event.message.position and one.range_end >= event.message.first) then 'late'
         else 'duplicate'
     end
-{% endset %}
-{%- set duplicate_reason %}
+{%- endset %}
+{%- set duplicate_reason -%}
     case
         when exists(state.held, waiting -> waiting.first = event.message.first and waiting.body_hash <> event.message.body_hash)
             then 'conflicting_duplicate'
         else 'duplicate'
     end
-{% endset %}
+{%- endset %}
 
 {#- Phase take. `by_clock` is null until the fold reaches this run's clock. -#}
 {%- set seen_since %}array_min(transform(
@@ -42,7 +42,7 @@
     else taking.ranges
 end{% endset -%}
 {%- set covered_reason %}case when taking.by_clock is null then 'duplicate' end{% endset %}
-{%- set settled_count %}
+{%- set settled_count -%}
     case
         when taking.by_clock is null
             then
@@ -50,7 +50,7 @@ end{% endset -%}
                 + {{ count_of_covered('taking.ranges', 'message.first', 'message.position') }}
         else 0
     end
-{% endset %}
+{%- endset %}
 with linking as (
 
     select * from {{ ref('int_resequencer__link_events') }}

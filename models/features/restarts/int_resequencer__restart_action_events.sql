@@ -3,13 +3,13 @@
 {#- Collects each sequence's operator actions and other activity for int_resequencer__restarts_folded. -#}
 with ends_and_resets as (
 
-    select * from {{ ref_or_empty('int_resequencer__close_and_reset_actions') }} as close_and_reset_actions
+    select * from {{ ref_or_empty('int_resequencer__close_and_reset_actions') }}
 
 ),
 
 drops as (
 
-    select * from {{ ref_or_empty('int_resequencer__drop_actions') }} as drop_actions
+    select * from {{ ref_or_empty('int_resequencer__drop_actions') }}
 
 ),
 
@@ -32,7 +32,7 @@ actions as (
         sequence_hash,
         transform(events, one -> {{ event('one.arrival_moment', 'one.action', 'null', of_message='one.subject') }}) as events,
         failing
-    from {{ ref_or_empty('int_resequencer__activity_events') }} as activity_events
+    from {{ ref_or_empty('int_resequencer__activity_events') }}
 
 ),
 

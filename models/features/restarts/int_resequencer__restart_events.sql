@@ -1,15 +1,15 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
 
 {#- What the fold of int_resequencer__restarts_folded goes over. -#}
-{%- set total %}
+{%- set total -%}
     if(rules.linked_by = 'previous', null, message.sequence_total)
-{% endset %}
-{%- set judged_as %}
+{%- endset %}
+{%- set judged_as -%}
     case when extras.is_candidate then 'candidate' end
-{% endset %}
-{%- set reference %}
+{%- endset %}
+{%- set reference -%}
     coalesce(stored.state.reference, case when stored.state.arrived_us is null then stored.state.highest_received end)
-{% endset %}
+{%- endset %}
 with batch as (
 
     select {{ moment_after('clock_us') }} as by_the_clock

@@ -22,7 +22,7 @@
 {%- set is_idle %}phase = 'expire' and {{ moment_of_timer('state.last_us + rules.expire_us') }} < state.subject.stands_at{% endset %}
 {%- set may_expire %}state.ended_us is null and state.has_begun{% endset %}
 {#- When deadlines alone make the last number ready: the earliest deadline in its island. Null if never, or if it is ready already. -#}
-{%- set completes_us %}
+{%- set completes_us -%}
     case when state.ended_us is null and state.last_position is not null then aggregate(
         reverse(array_sort(state.held)),
         struct(state.last_position as needed, cast(null as bigint) as lowest),
@@ -33,10 +33,10 @@
         ),
         way -> array_min(transform(filter(state.held, waiting -> waiting.first >= way.lowest), waiting -> waiting.deadline_us))
     ) end
-{% endset %}
+{%- endset %}
 
 {#- Phase resolve. The candidate moves to just before the timer or the event that ends its wait. In a moment, null sorts first. -#}
-{%- set candidate_resolved %}
+{%- set candidate_resolved -%}
     case
         when state.stops_us <= event.arrival_moment.us then named_struct(
             'us', state.stops_us, 'ingest', -9223372036854775808, 'arrived_us', -9223372036854775808, 'intake', -9223372036854775808,
@@ -54,25 +54,25 @@
         else 'refuted'
     end as judged_as,
     state.candidate.deadline_us + least(state.stops_us, event.arrival_moment.us) - state.candidate.arrival_moment.us as deadline_us
-{% endset %}
+{%- endset %}
 
 {#- Phase turn. The message that confirmed a restart cannot open another epoch. -#}
-{%- set event_judged %}
+{%- set event_judged -%}
     case
         when state.subject.judged_as = 'confirmed' and try_element_at(state.openings, -1).opened_by in ('restart', 'behind')
             then 'confirmed'
         else event.judged_as
     end as judged_as
-{% endset %}
+{%- endset %}
 
 {#- Phase number. -#}
 {%- set compared_with %}coalesce(state.reference, state.begins_at){% endset %}
-{%- set subject_numbered %}
+{%- set subject_numbered -%}
     case
         when state.subject.action = 'message' then {{ extended_number('state.subject.position', compared_with) }}
         else state.subject.position
     end as number
-{% endset %}
+{%- endset %}
 
 {#- Phase measure. A message opens no epoch if it is above the last number that it announces, or if it announces two. -#}
 {%- set span_end %}state.subject.number + state.subject.width{% endset %}
@@ -80,15 +80,15 @@
 {%- set is_too_far = is_beyond('state.subject.number', compared_with, 'rules.max_gap') %}
 {%- set wrap_size %}(rules.wrap_at - rules.wrap_to){% endset %}
 {%- set restart_kind %}case when state.threshold >= state.last_position then 'behind' else 'restart' end{% endset %}
-{%- set may_restart %}
+{%- set may_restart -%}
     state.subject.judged_as is null and rules.restarts
     and (rules.start_position is null or coalesce(if(
         state.subject.is_last,
         try_add(state.subject.position, state.subject.total - 1) = state.subject.position + state.subject.width,
         try_add(state.subject.position, state.subject.total - 1) >= state.subject.position + state.subject.width
     ), true))
-{% endset %}
-{%- set subject_measured %}
+{%- endset %}
+{%- set subject_measured -%}
     coalesce(case when state.subject.is_last then {{ span_end }} end, {{ last_by_total }}) as announced,
     coalesce(
         {{ span_end }} < state.begins_at
@@ -156,23 +156,23 @@
             else 'reopen'
         end)[0]
     end as opens
-{% endset %}
+{%- endset %}
 
 {#- Phase accept. An epoch that has ended accepts nothing. -#}
-{%- set last_known %}
+{%- set last_known -%}
     coalesce(state.last_position, case when state.ended_us is null and not state.subject.is_refused then state.subject.announced end)
-{% endset %}
-{%- set is_accepted %}
+{%- endset %}
+{%- set is_accepted -%}
     state.ended_us is null and not state.subject.is_refused
     and coalesce({{ span_end }} <= coalesce(state.last_position, state.subject.announced), true)
-{% endset %}
-{%- set highest_accepted %}
+{%- endset %}
+{%- set highest_accepted -%}
     greatest(state.reference, case when {{ is_accepted }} and coalesce(state.subject.judged_as, '') <> 'refuted' then {{ span_end }} end)
-{% endset %}
-{%- set is_dropped %}
+{%- endset %}
+{%- set is_dropped -%}
     waiting.position between state.subject.position and state.subject.to_position
     and waiting.body_hash is not null and coalesce(waiting.position > state.threshold, true)
-{% endset %}
+{%- endset %}
 {%- set not_dropped %}filter(state.held, waiting -> not ({{ is_dropped }})){% endset %}
 -- computed once
 with comparing as (

@@ -16,7 +16,7 @@ order_groups as (
 
 tumbling as (
 
-    select * from {{ ref_or_empty('int_resequencer__tumbling_window_starts') }} as tumbling_window_starts
+    select * from {{ ref_or_empty('int_resequencer__tumbling_window_starts') }}
 
 ),
 

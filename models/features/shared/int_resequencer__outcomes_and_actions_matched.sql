@@ -21,7 +21,7 @@ carried as (
 
 resent as (
 
-    select * from {{ ref_or_empty('int_resequencer__resend_targets') }} as resend_targets
+    select * from {{ ref_or_empty('int_resequencer__resend_targets') }}
 
 ),
 

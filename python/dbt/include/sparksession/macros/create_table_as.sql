@@ -22,7 +22,9 @@
       {{ return(creation) }}
     {%- endif -%}
     {%- do adapter.execute(creation) -%}
-    {{ return('insert overwrite table ' ~ relation ~ ' ' ~ partition_cols(label='partition') ~ ' ' ~ query) }}
+    {#- Another run may find the empty table, and write first. -#}
+    {%- set guarded = 'select * from (' ~ query ~ '\n) ' ~ context['unless_overtaken']('select max(1) from ' ~ relation, 1) -%}
+    {{ return('insert overwrite table ' ~ relation ~ ' ' ~ partition_cols(label='partition') ~ ' ' ~ guarded) }}
   {%- endif -%}
 
   {#- Temporary views belong to the session, which all models share. -#}
