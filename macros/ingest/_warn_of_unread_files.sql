@@ -9,7 +9,8 @@
         ' file is read once).'
             ~ ' Land new records under a new name',
         'unfinished': 'have the names of unfinished uploads, and are left alone until they are renamed',
-        'waiting': 'end with an unfinished record. It is read when it is complete, or as it is once the file is an hour old',
+        'waiting': 'end with an unfinished record or an open quote.'
+            ' The record is read when it is complete, or as it is once the file is an hour old',
         'continued': 'had an unfinished last line that an earlier run took in as it was. The whole line is read again, and may be'
         ' bypassed as a duplicate.'
             ~ ' Have their writer use a name such as x.tmp until it has finished',

@@ -63,7 +63,10 @@
         {%- if ruleset.group_by == '' -%}
             {%- do return('cast(null as string)') -%}
         {%- elif ruleset.group_by == '##sequence_id##' -%}
-            {%- do return("concat('sequence_id, or what group_by names, is missing', " ~ lacking_besides(['sequence_id']) ~ ')') -%}
+            {%- set fix = '. Fix: map its field in resequencer__columns, or split a list of messages with resequencer__landing.records' -%}
+            {%- do return(
+                "concat('sequence_id, or what group_by names, is missing', " ~ lacking_besides(['sequence_id']) ~ ', ' ~ sql_text(fix) ~ ')'
+            ) -%}
         {%- endif -%}
         {%- do return(lacking_of('group_by', [ruleset.group_by], ['sequence_id'])) -%}
     {%- elif part == 'no_key' -%}

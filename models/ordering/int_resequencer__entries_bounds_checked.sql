@@ -60,7 +60,7 @@ with_last as (
 
 checked as (
 
-    -- The rejection by an earlier step goes first, unless it is only a doubt.
+    -- Only features reject a message before this step. Their reason goes first, unless they have marked it as is_doubtful.
     select
         * except (rejected_as, announced_last, is_contradictory, is_doubtful),
         case

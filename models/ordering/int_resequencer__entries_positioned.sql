@@ -29,7 +29,7 @@ with_settings as (
         entries.kind <> 'message'
         or coalesce(entries.rejection_outlet is null and entries.arrival_moment.us <= (select batch.clock_us from batch), false)
             as is_orderable,
-        -- States and ranges are stored counting up.
+        -- ~n is -n - 1, which counts up where n counts down. States and ranges are stored that way.
         case
             when order_groups.is_descending and entries.kind not in ('state', 'range') then ~entries.number
             else entries.number

@@ -10,7 +10,8 @@ with entries as (
 
 with_predecessors as (
 
-    -- Each entry with what lies below it.
+    -- Each entry with the nearest accepted entry, arrived number and skipped range below it.
+    -- The lowest entry of a sequence writes the sequence's state to the ledger.
     select
         * except (deadline_moment, earliest_higher_deadline),
         last(case when is_accepted then struct(position, kind, case when kind = 'message' then message.body_hash end as body_hash) end)

@@ -4,6 +4,7 @@
 --   message   a new or held message
 --   state     a sequence. Its number is the threshold: the highest number that was ready in an earlier run
 --   range     numbers that were skipped
+-- The ledger calls these pending, head and gap. Features add other kinds.
 with new_messages as (
 
     select * from {{ ref('int_resequencer__new_messages') }}

@@ -28,7 +28,7 @@ judged as (
             else 'bypass'
         end as verdict,
 
-        -- An earlier run has skipped this number, and no copy of it has arrived since.
+        -- An earlier run has skipped this number, and no copy of it has arrived since. The oldest ranges are merged as `forgotten`.
         is_eligible and position <= threshold and position <= enclosing_range.range_end
         and (enclosing_range.state = 'forgotten' or is_first_real_copy) as was_skipped,
 
@@ -41,7 +41,7 @@ judged as (
 
 final as (
 
-    -- int_resequencer__verdicts_explained refines `baking`, once the new state of the sequence is known.
+    -- int_resequencer__verdicts_explained turns `baking` into `waiting_for_predecessor` where the next number is known.
     select
         * except (forced_verdict, forced_reason),
         case
@@ -52,6 +52,7 @@ final as (
             when verdict = 'pending' then 'baking'
             when rejection_outlet is not null then message.rejection_reason
             when rejected_as is not null then rejected_as
+            -- An accepted message leaves the queue only when it is overtaken (step 7).
             when is_accepted or extras.ready_moment is not null then 'after_last'
             when (is_late and is_first_copy) or was_skipped then 'late'
             when is_conflicting then 'conflicting_duplicate'

@@ -340,8 +340,8 @@ unit_tests:
         of_another_kind,no_arrival_time,"no timestamp: null; missing as well: sequence_id, sequence_number, message_type"
         no_time,no_arrival_time,no timestamp: null
         wrong_time,no_arrival_time,no timestamp: soon
-        no_sequence_nor_number,missing_sequence_id,"sequence_id, or what group_by names, is missing; missing as well: sequence_number"
-        no_sequence,missing_sequence_id,"sequence_id, or what group_by names, is missing"
+        no_sequence_nor_number,missing_sequence_id,"sequence_id, or what group_by names, is missing; missing as well: sequence_number. Fix: map its field in resequencer__columns, or split a list of messages with resequencer__landing.records"
+        no_sequence,missing_sequence_id,"sequence_id, or what group_by names, is missing. Fix: map its field in resequencer__columns, or split a list of messages with resequencer__landing.records"
         no_number,missing_key,"sequence_number, or what key names, is missing"
 
   - name: int_resequencer__routed__names_what_is_wrong_with_a_template
