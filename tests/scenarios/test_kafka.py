@@ -297,7 +297,7 @@ def test_killed_runs_lose_and_double_nothing(
         sent = until
         if kill < kills:
             process = victim.start(progress_after="0s", **settings)
-            step = "step verdicts is computed" if kill % 2 else "partitions to take in"
+            step = "step verdicts_with_gaps is computed" if kill % 2 else "partitions to take in"
             assert step in wait_for(process, step)
             time.sleep(draw.random() * (3 if kills == 1 else 12))
             os.killpg(process.pid, signal.SIGKILL)

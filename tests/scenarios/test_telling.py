@@ -57,7 +57,7 @@ def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
         "4 records are taken in",
         "4 arrivals and 0 deliveries and actions to decide, with 0 rows carried",
     ]
-    assert at_work[-2:] == ["step verdicts is computed", "batch 1 is committed"]
+    assert at_work[-2:] == ["step verdicts_with_gaps is computed", "batch 1 is committed"]
     assert at_end == [
         "batch 1: 4 arrived: 1 released, 1 bypassed (1 duplicate), 1 failed (1 undecodable), 0 of no ruleset, 1 held (1 waiting_for_predecessor)",
     ]
