@@ -25,5 +25,5 @@
     {%- for column, type in dict(columns, sequence_hash='bigint', sequence_id='string').items() -%}
         {%- do nulls.append('cast(null as ' ~ type ~ ') as ' ~ column) -%}
     {%- endfor -%}
-    {%- do return('(select ' ~ nulls | join(', ') ~ ' where false)') -%}
+    {%- do return('(select ' ~ nulls | join(', ') ~ ' where false) as no_rows') -%}
 {%- endmacro %}

@@ -25,6 +25,12 @@ ends_and_resets as (
 
 ),
 
+noted as (
+
+    select * from {{ ref_or_empty('int_resequencer__activity_events') }}
+
+),
+
 acted as (
 
     -- One row per sequence that operators end or begin again.
@@ -116,7 +122,7 @@ final as (
     inner join order_groups on entries.order_group = order_groups.order_group
     left join acted on entries.sequence_hash = acted.sequence_hash and entries.sequence_id = acted.sequence_id
     left join thrown on entries.sequence_hash = thrown.sequence_hash and entries.sequence_id = thrown.sequence_id
-    left join {{ ref_or_empty('int_resequencer__activity_events') }} as noted on entries.sequence_hash = noted.sequence_hash
+    left join noted on entries.sequence_hash = noted.sequence_hash
     where
         entries.is_orderable and (order_groups.reopens or acted.events is not null)
         and not order_groups.follows

@@ -151,7 +151,7 @@ def _ambiguity(cells: Sequence[str], names: Sequence[str], settings: Settings) -
             name for cell, name in zip(cells, names, strict=True) if plain_name(cell) == plain_name(column)
         ]
         if len(alike) > 1 and column not in map(str.lower, alike):
-            return f"{column} may be {' or '.join(alike)}. Fix: name one of them in resequencer__columns.{column}"
+            return f"{column} may be {' or '.join(alike)}. Fix: name one in resequencer__columns.{column}"
     return None
 
 
