@@ -121,5 +121,5 @@ def test_make_why_takes_an_id_as_text(tmp_path: Path) -> None:
     python.chmod(0o755)
     message_id = "a$b $(shell false) `false` \"c\" 'd'; e"
     command = ["make", "--silent", "--old-file=setup", "why", f"BIN={tmp_path}", f"MESSAGE={message_id}"]
-    made = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True)
+    made = subprocess.run([*command, "ARGS="], cwd=ROOT, capture_output=True, text=True, check=True)
     assert made.stdout.splitlines() == ["-m", "resequencer.why", message_id, "--"]
