@@ -164,7 +164,7 @@ test-long: tools browser broker ## Run the tests that CI leaves out, part by par
 	@for part in $(PART); do \
 		echo "Part $$part"; \
 		if [ $$part = oracle ]; then \
-			RESEQUENCER_TIMES_EXAMPLES=$$((5 * $(TIMES))) $(BIN)/pytest tests/oracle -n 2 -m 'not long' --timeout 0 $(value ARGS) \
+			RESEQUENCER_TIMES_EXAMPLES=$$((5 * $(TIMES))) $(BIN)/pytest tests/oracle tests/reading -n 2 -m 'not long' --timeout 0 $(value ARGS) \
 				|| $(NONE_SELECTED) || failed=1; \
 		fi; \
 		RESEQUENCER_TIMES_EXAMPLES=$(TIMES) $(PYTEST) -m "long(part='$$part')" $(TWO_WORKERS) --timeout 0 $(value ARGS) \

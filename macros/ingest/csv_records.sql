@@ -20,7 +20,8 @@
                 and get_json_object(parsed, '$.{{ corrupt }}') is null then parsed
         end as record_json,
         cast(null as string) as fault,
-        true as is_readable
+        true as is_readable,
+        cast(null as bigint) as line
     from (
         select *, {{ tried_text(as_json(parsed)) }} as parsed
         from ({{ csv_lines(landing, group.files) }}) as lines

@@ -14,7 +14,8 @@
             piece as raw_record,
             record_json,
             fault,
-            is_readable
+            is_readable,
+            line
         from (select *, raw_record as value from ({{ records }}) as records) as whole
         lateral view posexplode(coalesce(case when is_readable and length(value) > 0 then {{ found }} end, array(value))) pieces as ordinal, piece
     ) as split

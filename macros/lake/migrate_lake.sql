@@ -18,9 +18,11 @@
         {%- endif -%}
     {%- endfor -%}
     {%- set arrivals = model_relation('resequencer__arrivals') -%}
-    {%- if arrivals is not none and not has_read_state(arrivals) -%}
-        {%- do run_query(
-            'alter table ' ~ arrivals ~ ' add columns (ingested_at timestamp, is_timed_by_file boolean, fault string, read_state string)'
-        ) -%}
+    {%- if arrivals is not none -%}
+        {%- set stored = run_query('show columns in ' ~ arrivals).columns[0].values() -%}
+        {%- set lacking = {
+            'ingested_at': 'timestamp', 'is_timed_by_file': 'boolean', 'fault': 'string', 'read_state': 'string', 'line': 'bigint',
+        }.items() | rejectattr('0', 'in', stored) | map('join', ' ') | join(', ') -%}
+        {%- do run_query('alter table ' ~ arrivals ~ ' add columns (' ~ lacking ~ ')') if lacking -%}
     {%- endif -%}
 {%- endmacro %}

@@ -63,7 +63,8 @@ manifest as (
         timestamp_micros({{ ingest.clock_us }}) as ingested_at,
         is_untimed as is_timed_by_file,
         cast(null as string) as fault,
-        read_state
+        read_state,
+        cast(null as bigint) as line
     from files
 
 ),
@@ -86,7 +87,8 @@ numbered as (
         timestamp_micros({{ ingest.clock_us }}) as ingested_at,
         files.is_untimed as is_timed_by_file,
         records.fault,
-        cast(null as string) as read_state
+        cast(null as string) as read_state,
+        records.line
     from records
     inner join files on records.file_path = files.file_path
 
@@ -110,7 +112,8 @@ unreadable as (
         timestamp_micros({{ ingest.clock_us }}) as ingested_at,
         false as is_timed_by_file,
         cast(null as string) as fault,
-        cast(null as string) as read_state
+        cast(null as string) as read_state,
+        cast(null as bigint) as line
     from files
     where not is_readable
 

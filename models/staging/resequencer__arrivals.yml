@@ -61,3 +61,5 @@ models:
         description: >
           In a row of kind file, the file's size, checksum and number of records read, as JSON. Null if Python has not read the
           file.
+      - name: line
+        description: The record's line in its file. It is set only if Python has read the record, or the setting records has split it.

@@ -24,7 +24,7 @@ def bodies(records):
         ("json", "a", "\ufeff" + (A + B).replace("\n", "\r\n"), 2),
         ("json", "a.gz", gzip.compress(A.encode() * 100_000), 100_000),
         ("csv", "a", 'message_id,body\n1,"a, b"\n2,C:/x\n', 2),
-        ("text", "a", "a\n\nb\n", 2),
+        ("text", "a", "a\nb\n", 2),
     ],
     ids=["json", "windows", "gzip", "csv", "text"],
 )

@@ -1,18 +1,22 @@
-"""The survey of Parquet files."""
+"""The survey of Parquet and Avro files."""
 
+import random
 from io import BytesIO
 
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
+from tests.oracle.examples import TIMES
 from tests.reading.files import file_of, settings_of
+from tests.reading.test_dialects import damaged
 
+from resequencer.reading.columnar import parquet_rows
 from resequencer.reading.survey import survey
 
 
-def parquet(name, times):
+def parquet(name, times, unit="us"):
     out = BytesIO()
-    pq.write_table(pa.table({name: pa.array(times, pa.timestamp("us"))}), out, store_schema=False)
+    pq.write_table(pa.table({name: pa.array(times, pa.timestamp(unit))}), out, store_schema=False)
     return out.getvalue()
 
 
@@ -36,3 +40,24 @@ def test_a_damaged_byte_does_not_end_the_survey():
             assert (
                 survey(file_of(whole[:at] + byte + whole[at + 1 :]), settings_of("parquet")).reader == "sql"
             )
+
+
+def test_python_takes_a_damaged_file_with_nanoseconds_only_if_it_can_read_it():
+    whole, readers = parquet("arrived_at", [1, 2], "ns"), set()
+    for seed in range(500 * TIMES):
+        draw, data = random.Random(seed), bytearray(whole)
+        data[draw.randrange(len(data))] = draw.randrange(256)
+        plan = survey(file := file_of(bytes(data)), settings_of("parquet"))
+        readers.add(plan.reader)
+        if plan.reader == "python":
+            assert sum(map(len, parquet_rows(file, plan.schema))) == 2, seed
+    assert readers == {"python", "sql"}
+
+
+def test_a_damaged_avro_header_has_a_schema_or_a_fault():
+    whole = b'Obj\x01\x02\x16avro.schema\x0c"long"\0%s\x02\x02\x0e%s' % ((b"0123456789abcdef",) * 2)
+    assert survey(file_of(whole), settings_of("avro")).fault is None
+    for seed in range(500 * TIMES):
+        data = damaged(whole, random.Random(seed))
+        plan = survey(file_of(data), settings_of("avro"))
+        assert plan.fault or (plan.schema and data.startswith(b"Obj\x01")), seed

@@ -81,11 +81,11 @@ WRITERS = {"csv": random_csv, "json": random_json}
 
 
 def read_all(data, settings, name):
-    """The records, whoever is to read them. A clean file must have as many as its plan says."""
+    """The records, whoever is to read them. A clean file must have them in the lines that its plan says."""
     plan, records = taken(data, settings, may_wait=False, name=name)
     if plan.reader == "sql":
         records = list(records_of(file_of(data, name), settings))
-        assert len(records) == plan.state.count
+        assert [record.line - plan.state.first_line for record in records] == list(range(plan.state.count))
         assert settings.format == "text" or not any(record.fault for record in records)
     return records
 

@@ -124,8 +124,27 @@ def test_another_spelling_keeps_the_digits_of_its_number():
     assert record.json == record.text[:-1] + ',"sequence_number":9007199254740993.0}'
 
 
-def test_another_spelling_in_the_last_line_only():
-    assert fields_of(read(f'{A}\n{{"isLast": true}}\n', "json"))[1]["is_last"] is True
+@pytest.mark.parametrize(
+    ("spelling", "name"),
+    [("isLast", "is_last"), ("Message ID", "message_id"), ("sequence-id", "sequence_id")],
+)
+def test_another_spelling_in_the_last_line_only(spelling, name):
+    assert fields_of(read(f'{A}\n{{"{spelling}": 1}}\n', "json"))[1][name] == 1
+
+
+def test_another_spelling_beside_the_exact_name_leaves_a_file_clean():
+    assert taken('{"message_id": 1, "body": {"messageId": 2}}\n', settings_of("json"))[0].reader == "sql"
+
+
+def test_two_json_fields_for_one_column_must_agree():
+    differs, agrees = fields_of(read('{"isLast": 1, "is-last": 0}\n{"isLast": 1, "is-last": 1}\n', "json"))
+    assert "is_last may be isLast or is-last" in differs
+    assert agrees["is_last"] == 1
+
+
+def test_each_object_of_a_long_array_knows_its_line():
+    records = read(json.dumps([{"body": "a"}] * 20_000, indent=1), "json")
+    assert [record.line for record in records] == list(range(2, 60_000, 3))
 
 
 def test_envelopes_in_a_line_are_split_for_the_setting_records():

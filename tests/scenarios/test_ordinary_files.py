@@ -105,6 +105,19 @@ def line(name, **fields):
     return json.dumps({"message_id": name, "arrived_at": AS_OF, **fields}) + "\n"
 
 
+def test_a_bad_value_names_its_file_and_its_line(project):
+    project.format = "csv"
+    rows = f"message_id,arrived_at,body\na,{AS_OF},x\nb,soon,x\n"
+    put(project.landing / "clean.csv", rows)
+    put(project.landing / "clean +1.csv", f"{rows}c,later,x\n")
+    put(project.landing / "other.csv", "Title\n" + rows.replace(",x", ',"x\ny"'))
+    project.run("--select", "+resequencer__failure", as_of=AS_OF)
+    details = project.query("select detail from {s}.resequencer__failure where message_id <> 'a'")
+    assert sorted(row.detail.rpartition("/")[2] for row in details) == [
+        "clean +1.csv, line 3)", "clean +1.csv, line 4)", "clean.csv, line 3)", "other.csv, line 5)"
+    ]  # fmt: skip
+
+
 def test_files_that_change(project):
     grows, replaced, touched = (project.landing / f"{name}.json" for name in ("a", "b", "c"))
     put(grows, line("a1"))
@@ -183,6 +196,9 @@ def test_stored_times_and_envelopes_in_remote_storage(project):
         *((n, 10, at, "4 5 now()") for n in "246"), ("8", 11, at, "5 5 now()"), ("10", None, at, "5 5 now()")
     ]  # fmt: skip
     assert "have no arrived_at" in said
+    assert project.query("select distinct line from {s}.resequencer__arrivals where kind = 'record'") == [
+        (1,)
+    ]
 
 
 def test_large_records_are_streamed_and_a_truncated_line_is_held_back(project):

@@ -18,14 +18,13 @@ from resequencer.reading.csv_headers import LaterHeaders
 from resequencer.reading.csv_layout import Layout, given_dialect
 from resequencer.reading.csv_records import layout_and_lines
 from resequencer.reading.json_records import MAX_DEPTH
-from resequencer.reading.model import Settings, other_spellings
+from resequencer.reading.model import Settings, other_spellings, plain_name
 
 _BLOCK_SIZE = 1 << 20
 _ENDINGS = {".gz": "gzip", ".bz2": "bzip2"}
 _BOM = "\ufeff".encode()
 _ENVELOPES = re.compile(rb"[}\]][ \t]*[{\[]")
-# The first record shows how names are spelled. But only the last one may have isLast or sequenceTotal.
-_LATE_NAMES = {"is_last": b'sLast"', "sequence_total": b'equenceTotal"'}
+_LOWER_CASE = bytes(range(256)).lower()
 _VALIDATE_ONLY = arrow_json.ParseOptions(pa.schema({"\0": pa.null()}), unexpected_field_behavior="ignore")
 
 
@@ -97,7 +96,7 @@ def _blocks(file: File, settings: Settings) -> Iterator[tuple[bytes, list[bytes]
 def _json_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:
     """Each line must be one valid object."""
     _require(block[:1] == b"{" and block[-1:] == b"}" and block.count(b"}\n{") == len(lines) - 1)
-    _require(not any(ending in block for name, ending in _LATE_NAMES.items() if name in settings.unmapped))
+    _require(settings.splits or not _may_have_other_spelling(block, len(lines), settings))
     if max(map(len, lines)) > 2 * MAX_DEPTH:
         _require(all(line.count(b"{") + line.count(b"[") <= MAX_DEPTH for line in lines))
     at_once = arrow_json.ReadOptions(use_threads=False, block_size=len(block) + 1)
@@ -105,9 +104,21 @@ def _json_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:
     return len(lines)
 
 
+def _may_have_other_spelling(block: bytes, count: int, settings: Settings) -> bool:
+    """Whether one of so many records may have `messageId` or `Message Id` instead of `message_id`."""
+    squeezed = block.translate(_LOWER_CASE, b" -")
+    return any(
+        f'"{plain_name(name)}"'.encode() in squeezed and block.count(f'"{name}"'.encode()) != count
+        for name in settings.unmapped
+        if "_" in name
+    )
+
+
 def _text_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:
     _require(not (settings.splits and _ENVELOPES.search(block)))
-    return sum(1 for line in lines if line.strip(b" \t"))
+    # A record's line is found by counting the records before it.
+    _require(all(line.strip(b" \t") for line in lines))
+    return len(lines)
 
 
 def _is_plain(layout: Layout, settings: Settings) -> bool:

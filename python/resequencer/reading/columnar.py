@@ -40,11 +40,11 @@ def nanosecond_schema(file: File) -> str | None:
                 return None
             fields = [field.with_type(_as_in_spark(field.type)) for field in parquet.schema_arrow]
         schema: str = from_arrow_schema(pa.schema(fields), prefer_timestamp_ntz=True).toNullable().json()
-        for _ in parquet_rows(file, schema):
-            pass
+        # pyarrow skips some damaged pages without an error.
+        is_whole = sum(map(len, parquet_rows(file, schema))) == parquet.metadata.num_rows
     except (pa.ArrowException, PySparkException, OSError, ValueError):
         return None
-    return schema
+    return schema if is_whole else None
 
 
 def _as_in_spark(type_: Any) -> Any:

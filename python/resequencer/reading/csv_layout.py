@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from resequencer.reading.content import UNDECODED
 from resequencer.reading.csv_rows import Dialect, Row, rows_of
 from resequencer.reading.lines import Line
-from resequencer.reading.model import Settings, plain_name
+from resequencer.reading.model import Settings, ambiguous, plain_name
 
 HEAD_LINES = 50
 """The header must be within this many lines."""
@@ -179,7 +179,7 @@ def _ambiguity(cells: Sequence[str], names: Sequence[str], settings: Settings) -
             name for cell, name in zip(cells, names, strict=True) if plain_name(cell) == plain_name(column)
         ]
         if len(alike) > 1 and column not in map(str.lower, alike):
-            return f"{column} may be {' or '.join(alike)}. Fix: name one in resequencer__columns.{column}"
+            return ambiguous(column, alike)
     return None
 
 

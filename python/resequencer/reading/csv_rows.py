@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from resequencer.reading.lines import Line
 
+NO_CLOSING_QUOTE = "a quoted cell has no closing quote"
 # The `csv` module takes separators of one character. This noncharacter stands for a longer one.
 _LONG_SEPARATOR = "\uffff"
 # It would end a row at any line break, also where the option lineSep makes that break a plain character.
@@ -174,7 +175,7 @@ class _Feed:
         if error == _UNCLOSED and self._size > self._limit:
             fault = f"a quoted cell does not end within {self._limit:,} characters (max_record_size)"
         elif error == _UNCLOSED or others:
-            fault = "a quoted cell has no closing quote"
+            fault = NO_CLOSING_QUOTE
         else:
             fault = (
                 "text follows a closing quote. Fix: write a quote within quotes twice, or set options.escape"

@@ -13,7 +13,15 @@ from itertools import accumulate
 from typing import Any
 
 from resequencer.reading.content import BrokenFileError
-from resequencer.reading.model import SHOWN_SIZE, Record, Settings, other_spellings, text_size_fault, too_long
+from resequencer.reading.model import (
+    SHOWN_SIZE,
+    Record,
+    Settings,
+    ambiguous,
+    other_spellings,
+    text_size_fault,
+    too_long,
+)
 
 MAX_DEPTH = 990
 """Spark's JSON parser reads no deeper record."""
@@ -67,7 +75,8 @@ class _Window:
     """The part of a text that is being read. `start` is where the current record begins."""
 
     def __init__(self, chunks: Iterator[str], limit: int) -> None:
-        self._chunks, self.limit, self._lines_before = chunks, limit, 0
+        self._chunks, self.limit = chunks, limit
+        self._line, self._counted_to = 1, 0
         self.buffer, self.start, self.at, self.indent = "", 0, 0, 0
         self.is_in_array = self.is_at_end = False
         self.cut_text: str | None = None
@@ -90,7 +99,7 @@ class _Window:
             if self.at - self.start > self.limit:
                 self.cut_text = self.cut_text or self.buffer[self.start : self.start + SHOWN_SIZE]
                 self.start = self.at
-            self._lines_before += self.buffer.count("\n", 0, self.start)
+            self._line, self._counted_to = self.line(), 0
             self.buffer = "".join([self.buffer[self.start :], *more])
             self.at, self.start = self.at - self.start, 0
         return bool(more)
@@ -115,7 +124,9 @@ class _Window:
         return bool(is_element or _AFTER_RECORD.match(self.buffer, at))
 
     def line(self) -> int:
-        return self._lines_before + self.buffer.count("\n", 0, self.start) + 1
+        self._line += self.buffer.count("\n", self._counted_to, self.start)
+        self._counted_to = self.start
+        return self._line
 
 
 def _whole_object(text: _Window) -> dict[str, Any] | None:
@@ -148,8 +159,12 @@ def _record(text: _Window, value: dict[str, Any], settings: Settings) -> Record:
     fields = None
     if spellings:
         members = dict(_members(record))
-        fields = record[:-1] + "".join(f',"{name}":{members[own]}' for name, own in spellings.items()) + "}"
-    return Record(record, fields, fault, text.line() if fault or not record.isascii() else None)
+        for name, alike in spellings.items():
+            if len({members[own] for own in alike}) > 1:
+                return Record(record, fault=ambiguous(name, alike), line=text.line(), is_readable=False)
+        added = "".join(f',"{name}":{members[alike[0]]}' for name, alike in spellings.items())
+        fields = f"{record[:-1]}{added}}}"
+    return Record(record, fields, fault, text.line())
 
 
 def _members(record: str) -> Iterator[tuple[str, str]]:

@@ -54,7 +54,7 @@ class Record(NamedTuple):
     """Its fields as a JSON object, where the text is not that object."""
     fault: str | None = None
     line: int | None = None
-    """The line of the fault."""
+    """The line of the fault, or else the record's first line."""
     is_readable: bool = True
     """If false, the record is a failure. Otherwise Spark, which is more lenient, may still decode it."""
     is_open: bool = False
@@ -83,16 +83,20 @@ def plain_name(name: str) -> str:
     return name if len(name) > _LONGEST_NAME else _WORD_BREAK.sub("", name.strip()).lower()
 
 
-def other_spellings(names: Iterable[str], settings: Settings) -> Mapping[str, str]:
-    """Return the name that stands for each unmapped field that is missing, where exactly one does."""
+def other_spellings(names: Iterable[str], settings: Settings) -> Mapping[str, Sequence[str]]:
+    """Return the names that may stand for each unmapped field that is missing."""
     return _other_spellings(tuple(names), tuple(settings.unmapped))
 
 
 @lru_cache(maxsize=64)
-def _other_spellings(names: tuple[str, ...], wanted: tuple[str, ...]) -> Mapping[str, str]:
+def _other_spellings(names: tuple[str, ...], wanted: tuple[str, ...]) -> Mapping[str, Sequence[str]]:
     exact = {name.lower() for name in names}
     alike: dict[str, list[str]] = {}
     for name in names:
         alike.setdefault(plain_name(name), []).append(name)
-    found = {name: alike.get(plain_name(name), []) for name in wanted if name not in exact}
-    return {name: others[0] for name, others in found.items() if len(others) == 1}
+    return {name: others for name in wanted if name not in exact and (others := alike.get(plain_name(name)))}
+
+
+def ambiguous(column: str, names: Sequence[str]) -> str:
+    """Return the fault of a record in which several fields could be one canonical column."""
+    return f"{column} may be {' or '.join(names)}. Fix: name one in resequencer__columns.{column}"

@@ -13,6 +13,7 @@ from typing import Any
 
 import pyarrow as pa
 from pyspark.sql import DataFrame, SparkSession
+from pyspark.sql.pandas.types import from_arrow_schema
 from pyspark.sql.types import LongType, StringType, StructType
 
 from resequencer.reading.columnar import parquet_rows
@@ -23,7 +24,6 @@ from resequencer.reading.survey import Plan, State, planned_records, survey
 Listed = Mapping[str, Any]
 """A file of the macro `new_landing_files`: path, size, before, may_wait, and later its plan."""
 
-_RECORDS = "file_path string, place bigint, raw binary, record_json string, fault string, is_readable boolean"
 _TYPES = {
     "file_path": pa.string(),
     "place": pa.int64(),
@@ -31,6 +31,7 @@ _TYPES = {
     "record_json": pa.string(),
     "fault": pa.string(),
     "is_readable": pa.bool_(),
+    "line": pa.int64(),
 }
 _BATCH_SIZE = 2_000_000
 _TASK_SIZE = 16_000_000
@@ -78,10 +79,11 @@ def create_view(
         schema = StructType().add("file_path", StringType()).add("place", LongType()).add("record", record)
         frame = _for_each(spark, files, contents, _parquet_batches, schema)
     else:
-        frame = _for_each(spark, files, contents, partial(_text_batches, settings=settings), _RECORDS)
+        schema = from_arrow_schema(pa.schema(_TYPES))
+        frame = _for_each(spark, files, contents, partial(_text_batches, settings=settings), schema)
         # By way of bytes, a record that is no UTF-8 is stored as it is.
         raw = "cast(raw as string) as raw_record"
-        frame = frame.selectExpr("file_path", "place", raw, "record_json", "fault", "is_readable")
+        frame = frame.selectExpr("file_path", "place", raw, "record_json", "fault", "is_readable", "line")
     frame.createOrReplaceTempView(name)
 
 
@@ -116,7 +118,7 @@ def _text_batches(file: File, listed: Listed, settings: Settings) -> Iterator[An
     rows, size = [], 0
     for place, record in planned_records(file, settings, plan):
         raw = record.text.encode(errors="surrogateescape")
-        rows.append((file.url, place, raw, record.json, record.fault, record.is_readable))
+        rows.append((file.url, place, raw, record.json, record.fault, record.is_readable, record.line))
         size += len(raw) + 100
         if size > _BATCH_SIZE:
             yield _batch(rows)

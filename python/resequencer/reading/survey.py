@@ -15,6 +15,7 @@ from resequencer.reading import columnar
 from resequencer.reading.clean import clean_count
 from resequencer.reading.content import BrokenFileError, File, StorageError, decoded
 from resequencer.reading.csv_records import layout_and_lines
+from resequencer.reading.csv_rows import NO_CLOSING_QUOTE
 from resequencer.reading.model import Record, Settings
 from resequencer.reading.records import BROKEN, records_of
 
@@ -38,6 +39,8 @@ class State:
     is_read_by_sql: bool = False
     ends_its_lines: bool = False
     """The file ended with a line end when a run read it. So a last line without one is truncated."""
+    first_line: int | None = None
+    """In a clean file, the line of the first record. Each line below it is a record, too."""
 
 
 @dataclass(frozen=True)
@@ -125,11 +128,12 @@ def _plan_if_clean(file: File, settings: Settings, state: State) -> Plan | None:
     count = clean_count(file, settings)
     if count is None or _is_being_written(file, settle=False):
         return None
-    header = None
+    header, first_line = None, 1
     if settings.format == "csv":
         layout, _ = layout_and_lines(decoded(file, settings), settings)
         header = layout.header.text if layout.header else first.text
-    state = replace(state, count=count, is_read_by_sql=True)
+        first_line = layout.first_line
+    state = replace(state, count=count, is_read_by_sql=True, first_line=first_line)
     return Plan("sql", state, header=header, has_time=_has_time(first, settings))
 
 
@@ -141,6 +145,8 @@ class _Tally:
     open_records: list[int] = field(default_factory=list)
     is_open_faulty: bool = False
     faults: int = 0
+    unclosed: int = 0
+    """The faults from a quoted cell that is open at the end of the file."""
     has_time: bool = False
     broken: str | None = None
     known: int = 0
@@ -153,6 +159,7 @@ def _tally(file: File, settings: Settings, escape: str | None, before: State | N
     for place, record in enumerate(records_of(file, settings, escape)):
         if record.fault:
             tally.faults += 1
+            tally.unclosed += bool(tally.unclosed) or (record.is_open and NO_CLOSING_QUOTE in record.fault)
             if _is_broken(record):
                 tally.broken = record.fault
                 break
@@ -172,7 +179,9 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
     escape, tally = None, _tally(file, settings, None, before)
     # RFC 4180 and Spark's backslashes cannot both be right for a file. The one with fewer faults is.
     is_sparks = bool(_SPARK_PART.match(file.path.name))
-    if (tally.faults or is_sparks) and _may_have_escapes(file, settings):
+    # A cell that may yet be closed is no sign of either.
+    is_unclosed = tally.faults == tally.unclosed and may_wait and settings.follows
+    if (is_sparks or (tally.faults and not is_unclosed)) and _may_have_escapes(file, settings):
         escaped = _tally(file, settings, "\\", before)
         if escaped.faults < tally.faults + is_sparks:
             escape, tally = "\\", escaped
