@@ -221,7 +221,7 @@ unit_tests:
               case when disposition = 'head' then named_struct(
                   'threshold', cast(number as bigint), 'left_threshold', cast(number as bigint), 'threshold_released_us', 0,
                   'last_number', cast(null as bigint), 'last_us', cast(null as bigint), 'highest_received', cast(number as bigint),
-                  'begins_at', cast(null as bigint)
+                  'begins_at', cast(null as bigint), 'given_up_to', cast(null as bigint)
               ) end as head,
               case when disposition = 'gap' then named_struct(
                   'range_start', cast(number as bigint), 'range_end', cast(6 as bigint), 'state', case when number < 0 then 'forgotten' else 'skipped' end,
@@ -332,7 +332,7 @@ unit_tests:
               case when disposition = 'head' then named_struct(
                   'threshold', cast(number as bigint), 'left_threshold', cast(number as bigint), 'threshold_released_us', 0,
                   'last_number', cast(null as bigint), 'last_us', cast(null as bigint), 'highest_received', cast(number as bigint),
-                  'begins_at', cast(null as bigint)
+                  'begins_at', cast(null as bigint), 'given_up_to', cast(null as bigint)
               ) end as head,
               cast(null as struct<range_start: bigint, range_end: bigint, state: string, detected_us: bigint, blocking_us: bigint>) as gap
           from values

@@ -130,7 +130,8 @@ def test_settled_requests_are_merged_and_forgotten(project: Project) -> None:
     groups = project.query(
         "select distinct run_group from {s}.int_resequencer__resend_requests where disposition = 'settled'"
     )
-    assert [row.run_group for row in groups] == [8]
+    # The group of runs 1 to 4 is deleted. Each other group has two runs.
+    assert {row.run_group for row in groups} == {6, 8}
     standing = [(row.range_start, row.status) for row in requests(project) if row.status != "answered"]
     assert standing == [(2, "requested"), (13, "requested")]
     # Those of the first runs are forgotten; of the last minute none is.

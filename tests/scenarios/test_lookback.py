@@ -49,7 +49,7 @@ KINDS = {
     "numbers": Kind("bigint", str, str, 2, 2),
     "dates": Kind("date", lambda at: f"date'{day(at)}'", lambda at: str(day(at)), "25h", 2),
     "timestamps": Kind(
-        "timestamp", lambda at: f"timestamp'{minute(at):%Y-%m-%dT%H:%M:%SZ}'", lambda at: f"{minute(at):%Y-%m-%d %H:%M:%S} UTC", "2m", 2
+        "timestamp", lambda at: f"timestamp'{minute(at):%Y-%m-%dT%H:%M:%SZ}'", lambda at: f"{minute(at):%Y-%m-%d %H:%M:%S.%f} UTC", "2m", 2
     ),
 }  # fmt: skip
 
