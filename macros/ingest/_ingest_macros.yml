@@ -415,6 +415,9 @@ macros:
       - name: files
         type: list[dict[string, any]]
         description: "Files, as new_landing_files returns them."
+      - name: with_values
+        type: bool
+        description: Whether to fill the column record_values of Parquet records.
   - name: landing_relation
     docs: {show: false}
     description: "A landing place as a relation, as SQL."
@@ -647,6 +650,19 @@ macros:
       - name: landing
         type: dict[string, any]
         description: "A landing place, as _landing_setting returns it."
+      - name: files
+        type: list[dict[string, any]]
+        description: "Files, as new_landing_files returns them."
+      - name: with_values
+        type: bool
+        description: Whether to fill the column record_values of Parquet records.
+  - name: record_values
+    docs: {show: false}
+    description: SQL for the columns of large Parquet files that the decoder reads, or none.
+    arguments:
+      - name: relation
+        type: string
+        description: The files as a relation.
       - name: files
         type: list[dict[string, any]]
         description: "Files, as new_landing_files returns them."

@@ -23,7 +23,8 @@
             when raw_record = '{}' then added
             else concat(left(raw_record, length(raw_record) - 1), ',', substr(added, 2))
         end as raw_record,
-        record_json
+        record_json,
+        record_values
     from (
         select
             records.*,

@@ -1,4 +1,4 @@
-{% macro landing_records(landing, files) -%}
+{% macro landing_records(landing, files, with_values=false) -%}
     {#-
         The records of the new files. Rows of a table also have cursor and kind (table_records).
           file_path, place  place ascends along the file
@@ -14,7 +14,7 @@
         {%- do return('select *, ' ~ no_fault ~ no_line ~ ' from (' ~ table_records(landing, files) ~ ') as rows_') -%}
     {%- elif not files or landing.format in ['kafka', 'parquet', 'avro'] -%}
         {%- set records = no_records() if not files else kafka_records(landing, files) if landing.format == 'kafka'
-            else columnar_records(landing, files) -%}
+            else columnar_records(landing, files, with_values) -%}
         {%- do return('select *, ' ~ no_fault ~ no_line ~ ' from (' ~ records ~ ') as rows_') -%}
     {%- endif -%}
     {%- set by_sql, by_python = files | selectattr('reader', 'eq', 'sql') | list, files | selectattr('reader', 'eq', 'python') | list -%}

@@ -29,6 +29,7 @@
 {#- For a table with a cursor per partition, each partition is treated as a file. -#}
 {%- set by_partition = settings().landing.format == 'table' -%}
 {%- set has_files = settings().landing.format not in ['table', 'kafka'] -%}
+{%- set has_values = settings().landing.format == 'parquet' and ingest.files | length > 0 -%}
 {#- The source is named only for the lineage graph. -#}
 {%- do source('resequencer_landing', 'messages') -%}
 
@@ -42,7 +43,7 @@ with files as (
 records as (
 
     -- One row per record of a new file. Blank lines are skipped.
-    {{ landing_records(settings().landing, ingest.files) }}
+    {{ landing_records(settings().landing, ingest.files, has_values) }}
 
 ),
 
@@ -64,7 +65,8 @@ manifest as (
         is_untimed as is_timed_by_file,
         cast(null as string) as fault,
         read_state,
-        cast(null as bigint) as line
+        cast(null as bigint) as line,
+        cast(null as map<string, string>) as record_values
     from files
 
 ),
@@ -88,7 +90,8 @@ numbered as (
         files.is_untimed as is_timed_by_file,
         records.fault,
         cast(null as string) as read_state,
-        records.line
+        records.line,
+        {{ 'records.record_values' if has_values else 'cast(null as map<string, string>)' }} as record_values
     from records
     inner join files on records.file_path = files.file_path
 
@@ -113,7 +116,8 @@ unreadable as (
         false as is_timed_by_file,
         cast(null as string) as fault,
         cast(null as string) as read_state,
-        cast(null as bigint) as line
+        cast(null as bigint) as line,
+        cast(null as map<string, string>) as record_values
     from files
     where not is_readable
 

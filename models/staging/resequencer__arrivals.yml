@@ -63,3 +63,5 @@ models:
           file.
       - name: line
         description: The record's line in its file. It is set only if Python has read the record, or the setting records has split it.
+      - name: record_values
+        description: For large Parquet files, the fields that the decoder reads. They save it from parsing raw_record.

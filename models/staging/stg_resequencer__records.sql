@@ -19,6 +19,9 @@
 {%- set types = column_types(fields) -%}
 {%- set risky = tried_columns() -%}
 {%- set is_parsed = owned and not has_text and not has_rows -%}
+{%- set names = text_names(fields) if owned and is_parquet and not risky else [] -%}
+{%- set has_values = names and names | unique | list == names -%}
+{%- set json = 'if(_values is null, raw_record, null)' if has_values else json -%}
 {%- set aside = records_set_aside() -%}
 {%- for column in risky -%}
     {%- do types.update({column: column_type(types, column)}) -%}
@@ -39,6 +42,10 @@ with arrivals as (
         case when is_timed_by_file then file_modified_at end as _file_time,
         fault as _fault,
         kind = 'unreadable' as _is_unreadable,
+        {% if has_values -%}
+        -- A Parquet record is parsed only if the ingest has not stored exactly the fields that are read now.
+        case when map_keys(record_values) = array{{ sql_texts(names) }} then map_values(record_values) end as _values,
+        {% endif -%}
         {{ json }} as _json,
         lower({{ json }}) as _lower
     from {{ arrivals }}
@@ -73,6 +80,13 @@ single as (
     select
         *,
         case
+            {% if has_values -%}
+            when _values is not null then struct(
+                {% for name in names -%}
+                _values[{{ loop.index0 }}] as {{ quoted_name(name) }}{{ ',' if not loop.last }}
+                {% endfor %}
+            )
+            {% endif -%}
             when
                 not _is_unreadable and is_valid_utf8(_raw) and size(records) = 2
                 {{ "and rtrim(' \\t', _raw) like '%}'" if not has_json }}

@@ -4,11 +4,14 @@ import base64
 import gzip
 import json
 import os
+import random
 import shutil
 from datetime import datetime
 from unittest.mock import patch
 
 import pandas as pd
+import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 from tests.scenarios.project import ROOT, Project, spark_settings
 from tests.scenarios.scenario_lake import read_views
@@ -239,6 +242,27 @@ def test_parquet_with_times_in_nanoseconds(project):
         ("b", "09:00:02.123456", "2"),
         ("c", "10:00:02.123456", "2"),
     ]
+
+
+def test_large_parquet_files_are_decoded_without_parsing_and_give_the_same(project):
+    project.format = "parquet"
+    at = datetime(2026, 3, 4, 10, 0, 1, 123456)
+    rows = {
+        "Message_Id": ["a", "b"], "n": [2**63 - 1, None], "is_last": [True, None], "arrived_at": [at, None],
+        "sequence_id": pa.array([at, None], pa.timestamp("us", "Europe/Paris")), "body": ['say "1.50"\n', ""],
+        "properties": pa.array([{"x": "1.50"}, None], pa.map_(pa.string(), pa.string())),
+    }  # fmt: skip
+    shown = "* except (intake_cursor, intake, raw_record)"
+    for name, size in {"small": 1, "large": 2**22}.items():
+        padding = [random.Random(0).randbytes(size), None]
+        pq.write_table(pa.table(rows | {"padding": padding}), project.landing / f"{name}.parquet")
+        found, _ = decode(project, shown, columns={"sequence_number": "n"})
+    assert found[:2] == found[2:]
+    project.query(
+        "update {s}.resequencer__arrivals set raw_record = '{{\"m\":7}}' where record_values is not null"
+    )
+    assert decode(project, shown, columns={"sequence_number": "n"})[0] == found
+    assert decode(project, "sequence_number", columns={"sequence_number": "m"})[0][2:] == [("7",)] * 2
 
 
 def test_avro_files_of_two_schemas_and_a_truncated_one(project, tmp_path):
