@@ -7,7 +7,7 @@
 {%- set fills, links = settings().actions is not none and has_mode('delivers'), has_mode('linked_by') %}
 with carried as (
 
-    -- Messages that are held, skipped ranges and sequence states of the newest batch; of closed sequences what they left.
+    -- The held messages, skipped ranges and states of open sequences, and the final rows of closed ones.
     select
         order_group,
         sequence_id,
@@ -42,7 +42,7 @@ order_groups as (
 
 numbered as (
 
-    -- reach: how far a message reaches. needs: what it follows (span_to, previous).
+    -- reach: the last number that a message covers. needs: the number that it follows (span_to, previous).
     select
         carried.* except (sequence_number{{ ', linked_number' if links }}),
         case when order_groups.is_descending then ~carried.sequence_number else carried.sequence_number end as sequence_number,
@@ -70,8 +70,7 @@ numbered as (
 
 in_line as (
 
-    -- Each row with its sequence's state, and a held message with its neighbours: how far those below it reach,
-    -- and since when something as high has been there.
+    -- Adds the sequence's state. A held message also gets the next lower held number, and the earliest arrival at or above its own.
     select
         * except (start_number),
         coalesce(max(head.begins_at) over (partition by order_group, sequence_id, epoch), start_number) as start_number,
@@ -107,9 +106,8 @@ expecting as (
 
 ranges as (
 
-    -- Of a skipped range: itself. Of a sequence state: what is missing up to the last number. Of a held message: what is
-    -- missing just below it; that blocks only where all below it has left. Nothing is missing above a last number,
-    -- nor with start: auto before the first release.
+    -- A skipped range gives itself. A sequence state gives the missing numbers up to the last number. A held message gives the gap
+    -- just below it. No number is missing above the last number, or before the first release with start: auto.
     select
         order_group,
         sequence_id,
@@ -143,7 +141,13 @@ ranges as (
             when gap is not null then gap.blocking_us
             when head is null and below is null then greatest(seen_us, line_head.threshold_released_us)
         end as blocking_us,
-        case when gap is not null then gap.state when is_closed then 'skipped' else 'open' end as status
+        case
+            -- The sequence ended before it released the stand-ins.
+            when gap.state = 'stood_in' and is_closed and coalesce(gap.range_start > line_head.left_threshold, true) then 'skipped'
+            when gap is not null then gap.state
+            when is_closed then 'skipped'
+            else 'open'
+        end as status
     from expecting
     where
         coalesce(line_head.left_threshold, start_number) is not null
@@ -154,7 +158,7 @@ ranges as (
 
 islands as (
 
-    -- Numbers that are said not to come, and what of them goes on without a gap.
+    -- Groups consecutive filled numbers.
     select
         *,
         sequence_number - step * row_number() over (

@@ -7,6 +7,15 @@ with verdicts as (
 
     select
         *,
+        {% if has_mode('max_stand_ins') -%}
+        -- Stand-ins come with the message above a gap. If the next entry is a filled number, the gap gets none.
+        last(case when is_accepted then kind end) ignore nulls over (
+            partition by sequence_hash, sequence_id, epoch order by position desc, arrival_moment asc
+            rows between unbounded preceding and current row
+        ) = 'fill' as is_below_fill,
+        {% else -%}
+        false as is_below_fill,
+        {% endif -%}
         is_first_copy and algorithm = 'contiguous' and coalesce(position > threshold, true) and not comes_after_end as is_new_number
     from {{ ref('int_resequencer__verdicts') }}
 
@@ -47,7 +56,10 @@ final as (
                 then named_struct(
                     'range_start', coalesce(received_below + 1, threshold + 1, start_position, -9223372036854775808),
                     'range_end', position - 1,
-                    'state', case when start_position is null and threshold is null and previous_accepted is null then 'unasked' end,
+                    'state', case
+                        when start_position is null and threshold is null and previous_accepted is null then 'unasked'
+                        when is_below_fill then 'skipped'
+                    end,
                     'detected_us', gap_seen_us,
                     'blocking_us', previous_ready_moment.us,
                     'is_given_up', is_given_up

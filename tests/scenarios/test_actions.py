@@ -89,6 +89,34 @@ def test_a_reset_to_a_number_between_two_steps_ends_nothing(seen):
     assert seen.records("sequence_closure") == []
 
 
+STANDS_IN = {"bake_time": "2s", "on_gap": "stand_in"}
+
+
+@Scenario(
+    {"r": STANDS_IN, "waits": STANDS_IN | {"delivery": "acknowledged"}},
+    [
+        *messages((1, 1), (7, 7), (3, 12), sequence="skip"),
+        *(message(n, at, name) for name in ("reset", "terminate") for n, at in ((1, 1), (3, 2), (5, 7))),
+        *messages((1, 1), (3, 2), sequence="unsent", ruleset="waits"),
+    ],
+    actions=[
+        action("skip", 8, "skip", from_number=5), action("reset", 8, "reset", from_number=1),
+        action("terminate", 8, "terminate"), action("terminate", 8, "unsent", ruleset="waits"),
+    ],
+)  # fmt: skip
+def test_only_a_number_with_a_stand_in_is_stood_in(seen):
+    def statuses(sequence):
+        return dict(seen.rows("missing_ranges", "range_start, status", sequence))
+
+    stand_ins = [
+        row[:2] for row in seen.rows("released", "sequence_id, sequence_number, is_stand_in") if row[2]
+    ]
+    assert stand_ins == [("reset", 2), ("skip", 6), ("terminate", 2)]
+    assert statuses("skip") == {2: "skipped", 4: "skipped", 5: "skipped", 6: "stood_in"}
+    assert statuses("reset") == statuses("terminate") == {2: "stood_in", 4: "skipped"}
+    assert statuses("unsent") == {2: "skipped"}
+
+
 def acted_on(rulesets, kinds, number):
     """Each action of `kinds`, with its from_number, meets a sequence of one message under each ruleset."""
     pairs = [(name, kind) for name in rulesets for kind in kinds]
