@@ -240,6 +240,13 @@ macros:
       - name: high
         type: integer
         description: "The highest one."
+  - name: _replace_decoder
+    docs: {show: false}
+    description: Recreates the decoder's view within a run.
+    arguments:
+      - name: is_searching
+        type: bool
+        description: Whether the view is for the search for bad records, which must be able to filter it.
   - name: _seek_records
     docs: {show: false}
     description: Bisects a range of record hashes, and notes each record that causes an error.

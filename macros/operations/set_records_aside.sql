@@ -13,16 +13,13 @@
     {%- do stretches.append('true') if after is none or settings().arrivals_relation is not none or has_subscriptions() -%}
 
     {%- set found = [] -%}
+    {%- set has_window = has_subscriptions() and settings().arrivals_relation is not none -%}
+    {%- do _replace_decoder(is_searching=true) if has_window -%}
     {#- An error that occurs without any record (too little memory, an unreadable file) is not caused by a record. -#}
     {%- for stretch in stretches if not found and _error_over_records(computed, stretch, 1, 0) is none -%}
         {%- do _seek_records(computed, stretch, -9223372036854775808, 9223372036854775807, found) -%}
     {%- endfor -%}
-    {%- if found -%}
-        {%- set decoder = graph.nodes['model.resequencer.stg_resequencer__records'] -%}
-        {%- do run_query(
-            'create or replace view ' ~ model_relation(decoder.name) ~ ' as ' ~ adapter.nest_steps(render(decoder.raw_code))
-        ) -%}
-    {%- endif -%}
+    {%- do _replace_decoder(is_searching=false) if found or has_window -%}
     {%- if found | length > settings().max_undecodable -%}
         {%- do setting_error(
             'resequencer__max_undecodable',

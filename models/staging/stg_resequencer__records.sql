@@ -23,6 +23,9 @@
 {%- set has_values = names and names | unique | list == names -%}
 {%- set json = 'if(_values is null, raw_record, null)' if has_values else json -%}
 {%- set aside = records_set_aside() -%}
+{#- Spark pushes no filter past the window that numbers identical rows. So the search for bad records leaves it out. -#}
+{%- set numbers_copies = has_parts and not owned and not (execute and graph.get('_resequencer_is_searching')) -%}
+{%- set is_kept = record_hash() ~ ' not in (' ~ aside.values() | sum(start=[]) | join(', ') ~ ')' if aside else none -%}
 {%- for column in risky -%}
     {%- do types.update({column: column_type(types, column)}) -%}
 {%- endfor %}
@@ -265,7 +268,7 @@ typed as (
 ),
 
 {% if has_parts %}
-{% if not owned %}
+{% if numbers_copies %}
 placed as (
 
     -- Identical table rows are separate messages. Each copy after the first gets a different place.
@@ -277,6 +280,7 @@ placed as (
             *,
             row_number() over (partition by intake_cursor, place order by intake_cursor) as nth
         from typed
+        {{ 'where ' ~ is_kept.replace('raw_record', '_raw') if aside }}
     ) as of_equals
 
 ),
@@ -287,7 +291,7 @@ parted as (
     select
         *,
         {{ parts_from_text('parts_text') }} as given_parts
-    from {{ 'typed' if owned else 'placed' }}
+    from {{ 'placed' if numbers_copies else 'typed' }}
 
 ),
 
@@ -365,13 +369,13 @@ final as (
 select * from final
 {% if aside -%}
 -- Records set aside for errors that SQL cannot catch. Spark pushes this filter down to the scan, and never decodes them.
-where {{ record_hash() }} not in ({{ aside.values() | sum(start=[]) | join(', ') }})
+where {{ 'true' if numbers_copies else is_kept }}
 {% for detail, hashes in aside.items() -%}
 union all
 select
     intake_cursor,
     intake,
-    place,
+    {{ 'xxhash64(place, row_number() over (partition by intake_cursor, place order by place)) as ' if numbers_copies }}place,
     raw_record,
     {{ sql_text(detail) }} as undecodable,
     md5(concat_ws(':', raw_record, intake, place)) as message_id,

@@ -151,8 +151,7 @@ def test_a_key_that_is_too_long_for_its_substitution(project: Project) -> None:
     assert project.verdict_counts() == {"released": 1, "failure/undecodable": 1}
 
 
-@pytest.mark.long(part="inputs")
-def test_rows_of_a_table_that_share_their_cursor(project: Project) -> None:
+def read_a_table(project):
     project.query("create database if not exists {s}")
     project.query(
         "create table {s}.source (load bigint, message_id string, sequence_id string, sequence_number int,"
@@ -161,6 +160,22 @@ def test_rows_of_a_table_that_share_their_cursor(project: Project) -> None:
     project.variables |= {
         "landing": None, "arrivals_relation": f"{project.schema}.source", "arrivals_cursor": "load", "columns": PADDED,
     }  # fmt: skip
+
+
+def test_bad_rows_of_a_table_with_subscriptions(project):
+    read_a_table(project)
+    project.variables["subscriptions"] = [{"name": "all", "match": "all"}]
+    rows = [f"(7, 'm', 's', 1, timestamp'2026-03-01', 'ab', {width})" for width in (3, 3, TOO_WIDE, TOO_WIDE)]
+    project.query(f"insert into {{s}}.source values {', '.join(rows)}")
+    assert run(project, "--select", "+resequencer__failure") == 1
+    assert ["OutOfMemoryError" in detail for _, detail in failures(project)] == [True, True]
+    routed = "select distinct place from {s}.resequencer__messagebox where disposition = 'reference'"
+    assert len(project.query(routed)) == 2
+
+
+@pytest.mark.long(part="inputs")
+def test_rows_of_a_table_that_share_their_cursor(project: Project) -> None:
+    read_a_table(project)
     # The second time, they turn up at the cursor that has been read.
     for part in (1, 2):
         project.query(
