@@ -15,12 +15,6 @@ with entries as (
 
 ),
 
-linked as (
-
-    select * from {{ ref('int_resequencer__links_folded') }}
-
-),
-
 batch as (
 
     select * from {{ ref('int_resequencer__current_batch') }}
@@ -33,7 +27,7 @@ findings as (
         sequence_hash,
         epoch,
         one.*
-    from linked
+    from {{ ref('int_resequencer__links_folded') }}
         lateral view explode(found.findings) findings_ as one
 
 ),
@@ -49,7 +43,7 @@ found as (
         linked.found.by_clock,
         entries.is_eligible and entries.kind = 'message' and entries.extras.ready_moment is null and findings.reason is null as is_accepted
     from entries
-    left join linked
+    left join {{ ref('int_resequencer__links_folded') }} as linked
         on entries.is_orderable and entries.sequence_hash = linked.sequence_hash and entries.epoch = linked.epoch
     left join findings
         on
