@@ -95,3 +95,10 @@ def test_a_truncated_row_that_looks_valid_waits_until_it_ends():
         plan, records = taken("message_id,body\n1,a\n2,hal", CSV, plan.state, may_wait)
         assert (records, plan.state.waits) == ([], True)
     assert bodies(taken("message_id,body\n1,a\n2,half\n", CSV, plan.state, may_wait=False)[1]) == ["half"]
+
+
+def test_rows_wait_while_an_open_quote_may_be_an_escaped_one():
+    content = "\n".join(["message_id,body", "1,a", r'2,"C:\\x, y"', r'3,"5\""', "4,b", ""])
+    plan, first = taken(content, settings_of("csv"))
+    _, later = taken(content, settings_of("csv"), plan.state, may_wait=False)
+    assert (bodies(first), bodies(later)) == (["a"], [r"C:\x, y", '5"', "b"])

@@ -126,18 +126,25 @@ def test_another_spelling_keeps_the_digits_of_its_number():
 
 @pytest.mark.parametrize(
     ("spelling", "name"),
-    [("isLast", "is_last"), ("Message ID", "message_id"), ("sequence-id", "sequence_id")],
+    [
+        ("isLast", "is_last"),
+        ("is_last ", "is_last"),
+        ("Message ID", "message_id"),
+        ("sequence-id", "sequence_id"),
+    ],
 )
 def test_another_spelling_in_the_last_line_only(spelling, name):
-    assert fields_of(read(f'{A}\n{{"{spelling}": 1}}\n', "json"))[1][name] == 1
+    assert fields_of(read(f'{A}\n{{"{spelling}": 1, "x": {{"{name}": 2}}}}\n', "json"))[1][name] == 1
 
 
-def test_another_spelling_beside_the_exact_name_leaves_a_file_clean():
-    assert taken('{"message_id": 1, "body": {"messageId": 2}}\n', settings_of("json"))[0].reader == "sql"
+def test_another_spelling_in_a_nested_object_leaves_a_file_clean():
+    assert taken('{"body": {"messageId": 2}}\n', settings_of("json"))[0].reader == "sql"
 
 
 def test_two_json_fields_for_one_column_must_agree():
-    differs, agrees = fields_of(read('{"isLast": 1, "is-last": 0}\n{"isLast": 1, "is-last": 1}\n', "json"))
+    differs, agrees = fields_of(
+        read('{"isLast": 1, "is-last": 0}\n{"isLast": 1, "is-last": 1, "IsLast": null}\n', "json")
+    )
     assert "is_last may be isLast or is-last" in differs
     assert agrees["is_last"] == 1
 

@@ -259,10 +259,10 @@ def test_large_parquet_files_are_decoded_without_parsing_and_give_the_same(proje
         found, _ = decode(project, shown, columns={"sequence_number": "n"})
     assert found[:2] == found[2:]
     project.query(
-        "update {s}.resequencer__arrivals set raw_record = '{{\"m\":7}}' where record_values is not null"
+        "update {s}.resequencer__arrivals set raw_record = '{{\"sequence_number\":7}}' where record_values is not null"
     )
     assert decode(project, shown, columns={"sequence_number": "n"})[0] == found
-    assert decode(project, "sequence_number", columns={"sequence_number": "m"})[0][2:] == [("7",)] * 2
+    assert decode(project, "sequence_number")[0][2:] == [("7",)] * 2
 
 
 def test_avro_files_of_two_schemas_and_a_truncated_one(project, tmp_path):

@@ -25,7 +25,7 @@ _ENDINGS = {".gz": "gzip", ".bz2": "bzip2"}
 _BOM = "\ufeff".encode()
 _ENVELOPES = re.compile(rb"[}\]][ \t]*[{\[]")
 _LOWER_CASE = bytes(range(256)).lower()
-_VALIDATE_ONLY = arrow_json.ParseOptions(pa.schema({"\0": pa.null()}), unexpected_field_behavior="ignore")
+_NAME = re.compile(rb'"([\w -]++)"\s*+:')
 
 
 class _NotCleanError(Exception):
@@ -96,22 +96,25 @@ def _blocks(file: File, settings: Settings) -> Iterator[tuple[bytes, list[bytes]
 def _json_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:
     """Each line must be one valid object."""
     _require(block[:1] == b"{" and block[-1:] == b"}" and block.count(b"}\n{") == len(lines) - 1)
-    _require(settings.splits or not _may_have_other_spelling(block, len(lines), settings))
     if max(map(len, lines)) > 2 * MAX_DEPTH:
         _require(all(line.count(b"{") + line.count(b"[") <= MAX_DEPTH for line in lines))
     at_once = arrow_json.ReadOptions(use_threads=False, block_size=len(block) + 1)
-    _require(arrow_json.read_json(pa.BufferReader(block), at_once, _VALIDATE_ONLY).num_rows == len(lines))
+    # The parser fails if a record itself, and not an object in it, has a value under one of these names.
+    absent = pa.schema(dict.fromkeys(["\0", *_other_spellings_in(block, settings)], pa.null()))
+    validates = arrow_json.ParseOptions(absent, unexpected_field_behavior="ignore")
+    _require(arrow_json.read_json(pa.BufferReader(block), at_once, validates).num_rows == len(lines))
     return len(lines)
 
 
-def _may_have_other_spelling(block: bytes, count: int, settings: Settings) -> bool:
-    """Whether one of so many records may have `messageId` or `Message Id` instead of `message_id`."""
+def _other_spellings_in(block: bytes, settings: Settings) -> list[str]:
+    """The names such as `messageId` or `Message Id`, at any depth. A quick search shows if there are any."""
     squeezed = block.translate(_LOWER_CASE, b" -")
-    return any(
-        f'"{plain_name(name)}"'.encode() in squeezed and block.count(f'"{name}"'.encode()) != count
-        for name in settings.unmapped
-        if "_" in name
-    )
+    signs = (f'"{plain_name(name)}":'.encode() for name in settings.unmapped if "_" in name)
+    if settings.splits or not (b' ":' in block or any(sign in squeezed for sign in signs)):
+        return []
+    return [
+        name for name in map(bytes.decode, set(_NAME.findall(block))) if other_spellings([name], settings)
+    ]
 
 
 def _text_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:

@@ -158,11 +158,12 @@ def _record(text: _Window, value: dict[str, Any], settings: Settings) -> Record:
     spellings = {} if settings.splits else other_spellings(value, settings)
     fields = None
     if spellings:
-        members = dict(_members(record))
+        members, added = dict(_members(record)), ""
         for name, alike in spellings.items():
-            if len({members[own] for own in alike}) > 1:
+            texts = {members[own] for own in alike} - {"null"}
+            if len(texts) > 1:
                 return Record(record, fault=ambiguous(name, alike), line=text.line(), is_readable=False)
-        added = "".join(f',"{name}":{members[alike[0]]}' for name, alike in spellings.items())
+            added += f',"{name}":{min(texts, default="null")}'
         fields = f"{record[:-1]}{added}}}"
     return Record(record, fields, fault, text.line())
 

@@ -9,6 +9,7 @@ import zlib
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from itertools import takewhile
 from typing import Literal
 
 from resequencer.reading import columnar
@@ -179,11 +180,15 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
     escape, tally = None, _tally(file, settings, None, before)
     # RFC 4180 and Spark's backslashes cannot both be right for a file. The one with fewer faults is.
     is_sparks = bool(_SPARK_PART.match(file.path.name))
-    # A cell that may yet be closed is no sign of either.
-    is_unclosed = tally.faults == tally.unclosed and may_wait and settings.follows
-    if (is_sparks or (tally.faults and not is_unclosed)) and _may_have_escapes(file, settings):
+    if (tally.faults or is_sparks) and _may_have_escapes(file, settings):
         escaped = _tally(file, settings, "\\", before)
-        if escaped.faults < tally.faults + is_sparks:
+        may_be_closed = tally.faults == tally.unclosed and may_wait and settings.follows and not is_sparks
+        if escaped.faults < tally.faults and may_be_closed:
+            # The file may yet prove to be RFC 4180. So only the records that both readings share are certain.
+            pairs = zip(records_of(file, settings), records_of(file, settings, "\\"), strict=False)
+            alike = sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], pairs))
+            tally.finished = min(tally.finished, max(alike, tally.known))
+        elif escaped.faults < tally.faults + is_sparks:
             escape, tally = "\\", escaped
     total = tally.finished + len(tally.open_records)
     waits = False
