@@ -25,6 +25,7 @@
 {%- set aside = records_set_aside() -%}
 {#- Spark pushes no filter past the window that numbers identical rows. So the search for bad records leaves it out. -#}
 {%- set numbers_copies = has_parts and not owned and not (execute and graph.get('_resequencer_is_searching')) -%}
+{%- set aside_place = 'xxhash64(place, row_number() over (partition by intake_cursor, place order by place))' -%}
 {%- set is_kept = record_hash() ~ ' not in (' ~ aside.values() | sum(start=[]) | join(', ') ~ ')' if aside else none -%}
 {%- for column in risky -%}
     {%- do types.update({column: column_type(types, column)}) -%}
@@ -375,10 +376,10 @@ union all
 select
     intake_cursor,
     intake,
-    {{ 'xxhash64(place, row_number() over (partition by intake_cursor, place order by place)) as ' if numbers_copies }}place,
+    {{ aside_place ~ ' as ' if numbers_copies }}place,
     raw_record,
     {{ sql_text(detail) }} as undecodable,
-    md5(concat_ws(':', raw_record, intake, place)) as message_id,
+    md5(concat_ws(':', raw_record, intake, {{ aside_place if numbers_copies else 'place' }})) as message_id,
     null as sequence_id,
     null as sequence_number,
     null as sequence_total,

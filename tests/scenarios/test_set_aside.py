@@ -169,6 +169,7 @@ def test_bad_rows_of_a_table_with_subscriptions(project):
     project.query(f"insert into {{s}}.source values {', '.join(rows)}")
     assert run(project, "--select", "+resequencer__failure") == 1
     assert ["OutOfMemoryError" in detail for _, detail in failures(project)] == [True, True]
+    assert len(project.query("select distinct message_id from {s}.resequencer__failure")) == 2
     routed = "select distinct place from {s}.resequencer__messagebox where disposition = 'reference'"
     assert len(project.query(routed)) == 2
 
