@@ -230,13 +230,6 @@ macros:
     docs: {show: false}
     description: >
       SQL for a component's state after an event (row life): its instances, references and spells, each computed from the previous state.
-    arguments:
-      - name: state
-        type: string
-        description: SQL for its life before (row life).
-      - name: event
-        type: string
-        description: SQL for the event (row event).
   - name: lived
     docs: {show: false}
     description: "A query that folds a batch's events per component: component, life. One row per component with an event."

@@ -1,46 +1,62 @@
-{% macro life_after(state, event) -%}
+{% macro life_after() -%}
     {#-
-        SQL for the state of a component (row `life` of box_types) after an event. It first interprets the event (`meant`: its target
-        instances and any problem). It then updates instances, references and spells, each from the old state. A message either creates an
-        instance (`founds`) or joins existing ones.
+        SQL for the `state` of a component (row `life` of box_types) after an `event`. It is a macro because two models fold with it.
+        It first interprets the event as `meant`:
+          targets  the instances that the event is for
+          founds   whether it creates an instance
+          problem  why it is rejected
+        It then updates the instances (i), references (r) and spells (p), each from the old state.
     -#}
-    {%- set s, e = state, event -%}
-    {%- set is_held = 'i.state in (4, 32)' -%}
-    {%- set is_target = 'array_contains(meant.targets, ' -%}
-    {%- set its = 'filter(' ~ s ~ '.instances, i -> i.instance = ' -%}
-    {%- set waits_here = 'p.until_place is null and p.subscription = ' ~ e ~ '.subscription and p.correlation = ' ~ e ~ '.correlation' -%}
-    {#- An unsubscribe does not end the line of a convoy. -#}
-    {%- set is_left = 'p.instance = ' ~ e ~ '.instance and coalesce(p.subscription = ' ~ e
-        ~ '.subscription, true) and coalesce(p.correlation = ' ~ e ~ ".correlation, p.correlation not like 'line %')" -%}
-    {%- set is_meant = 'r.intake = ' ~ e ~ '.intake and r.place = ' ~ e ~ '.place and r.subscription = ' ~ e
-        ~ ".subscription and r.queue = 'Q' and coalesce(r.instance = " ~ e ~ '.instance, true)' -%}
-    {#- A freed reference enters the queue. Without acknowledged delivery, no outcome follows, so it is done at once. -#}
-    {%- set freed = {
-        'queue': "case when r.is_acknowledged then 'Q' else 'done' end", 'reason': 'null', 'enqueued_us': e ~ '.at.us',
-        'suspended_us': 'null', 'settled_us': 'case when not r.is_acknowledged then ' ~ e ~ '.at.us end',
-        'error_code': 'null', 'error_description': 'null',
-        'entered_as': "case when r.instance = '' then " ~ entered_as(e ~ '.at') ~ ' end',
-    } -%}
-    {%- set done = {'queue': "'done'", 'reason': 'null', 'settled_us': e ~ '.at.us'} -%}
-    {%- set is_freed = "r.queue = 'QS' and r.is_resumable and (" ~ e ~ ".what in ('resume', 'start') and " ~ is_target ~ 'r.instance) or '
-        ~ e ~ ".what = 'start' and r.subscription = " ~ e ~ ".subscription and r.reason = 'subscription_stopped' and not exists(" ~ s ~ '.instances, i -> i.instance = r.instance and ' ~ is_held ~ '))' -%}
-    {#-
-        An instance that was created for one message ends with it, unless it waits for more. This does not apply to one that a host has
-        named.
-    -#}
-    {%- set ends_done = 'i.founder.given is null and i.reference_count = 1 and not exists(' ~ s ~ '.spells, p -> p.until_place is null and p.instance = i.instance) and exists(' ~ s ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.intake = i.founder.intake and r.place = i.founder.place and ("
-        ~ e ~ ".what = 'delivered' and " ~ is_meant ~ ' or not r.is_acknowledged and ' ~ is_freed ~ '))' -%}
-    {%- set leaves_zombie = e ~ ".what = 'complete' and exists(" ~ s
-        ~ ".refs, r -> r.instance = i.instance and r.queue <> 'done' and r.is_acknowledged)" -%}
-    {%- set is_removed = '(' ~ is_target ~ 'i.instance) and (' ~ e ~ ".what in ('terminate', 'unenlist') or " ~ e
-        ~ ".what = 'complete' and not (" ~ leaves_zombie ~ ')) or ' ~ ends_done ~ ')' -%}
+    {%- set types = box_types() -%}
+
+    {#- Spells: the periods in which an instance waits for messages. An unsubscribe does not end the line of a convoy. -#}
+    {%- set waits_here %}p.until_place is null and p.subscription = event.subscription and p.correlation = event.correlation{% endset -%}
+    {%- set is_unsubscribed -%}
+        p.instance = event.instance and coalesce(p.subscription = event.subscription, true)
+        and coalesce(p.correlation = event.correlation, p.correlation not like 'line %')
+    {%- endset -%}
+
+    {#- References. -#}
+    {%- set is_of_target %}array_contains(meant.targets, r.instance){% endset -%}
+    {%- set is_reported -%}
+        r.intake = event.intake and r.place = event.place and r.subscription = event.subscription
+        and r.queue = 'Q' and coalesce(r.instance = event.instance, true)
+    {%- endset -%}
+    {%- set is_freed -%}
+        r.queue = 'QS' and r.is_resumable and (
+            event.what in ('resume', 'start') and {{ is_of_target }}
+            or event.what = 'start' and r.subscription = event.subscription and r.reason = 'subscription_stopped'
+            and not exists(state.instances, i -> i.instance = r.instance and i.state in (4, 32))
+        )
+    {%- endset -%}
+
+    {#- Instances. One that was created for a message ends with it, unless it waits for more or a host has named it. -#}
+    {%- set is_target %}array_contains(meant.targets, i.instance){% endset -%}
+    {%- set changes_state %}event.what not in ('message', 'delivered', 'subscribe', 'unsubscribe'){% endset -%}
+    {%- set named %}filter(state.instances, i -> i.instance = event.instance){% endset -%}
+    {%- set is_removed -%}
+        (
+            {{ is_target }} and (
+                event.what in ('terminate', 'unenlist')
+                or event.what = 'complete'
+                and not exists(state.refs, r -> r.instance = i.instance and r.queue <> 'done' and r.is_acknowledged)
+            )
+            or i.founder.given is null and i.reference_count = 1
+            and not exists(state.spells, p -> p.until_place is null and p.instance = i.instance)
+            and exists(
+                state.refs,
+                r -> r.instance = i.instance and r.queue <> 'done' and r.intake = i.founder.intake and r.place = i.founder.place
+                and (event.what = 'delivered' and {{ is_reported }} or not r.is_acknowledged and {{ is_freed }})
+            )
+        )
+    {%- endset -%}
     {%- set state_after -%}
-        case {{ e }}.what
+        case event.what
             when 'ready' then 1
             when 'begin' then 2
             when 'dehydrate' then 8
             when 'break' then 64
-            when 'suspend' then case when {{ e }}.is_resumable then 4 else 32 end
+            when 'suspend' then case when event.is_resumable then 4 else 32 end
             when 'resume' then 1
             when 'start' then 256
             when 'failed' then 4
@@ -48,157 +64,169 @@
             else i.state
         end
     {%- endset -%}
-    {%- set founding_state = "case when meant.founds and " ~ e ~ ".what = 'subscribe' then 8 when " ~ e
-        ~ '.is_stopped then 4 else 256 end' -%}
-    {%- set ends_at_once = e ~ ".what = 'message' and " ~ e ~ ".mode = 'plain' and not " ~ e ~ '.is_stopped and not ' ~ e
-        ~ '.is_acknowledged' -%}
-    transform(array(transform(array(named_struct(
+    {%- set founding_state %}case when event.what = 'subscribe' then 8 when event.is_stopped then 4 else 256 end{% endset -%}
+    {%- set ends_at_once -%}
+        event.what = 'message' and event.mode = 'plain' and not event.is_stopped and not event.is_acknowledged
+    {%- endset -%}
+    {%- set founded %}event.instance as instance, event.founder as founder, event.subscription as subscription{% endset -%}
+    {%- set answered -%}
+        concat(state.answers, array(struct(event.input_intake as intake, event.input_place as place, meant.problem as problem)))
+    {%- endset -%}
+
+    transform(transform(array(named_struct(
         'targets', case
-            when {{ e }}.what = 'message' and {{ e }}.mode = 'plain' then array({{ e }}.instance)
-            when {{ e }}.what = 'message' and {{ e }}.mode = 'ordered' then array('')
-            when {{ e }}.what = 'message' and {{ e }}.mode = 'line'
-                then case when exists({{ s }}.spells, p -> {{ waits_here }}) then transform(filter({{ s }}.spells, p -> {{ waits_here }}), p -> p.instance) else array({{ e }}.instance) end
-            when {{ e }}.what = 'message' then array_distinct(transform(filter({{ s }}.spells, p -> {{ waits_here }}), p -> p.instance))
-            when {{ e }}.what in ('delivered', 'failed') then array_distinct(transform(filter({{ s }}.refs, r -> {{ is_meant }}), r -> r.instance))
-            when {{ e }}.what = 'start'
-                then transform(filter({{ s }}.instances, i -> i.subscription = {{ e }}.subscription and i.state = 4 and i.reason = 'subscription_stopped'), i -> i.instance)
-            when {{ e }}.what = 'unenlist' then transform(filter({{ s }}.instances, i -> i.subscription = {{ e }}.subscription), i -> i.instance)
-            else transform({{ its }}{{ e }}.instance), i -> i.instance)
+            when event.what = 'message' and event.mode = 'plain' then array(event.instance)
+            when event.what = 'message' and event.mode = 'ordered' then array('')
+            when event.what = 'message' and event.mode = 'line' then case
+                when exists(state.spells, p -> {{ waits_here }}) then filter(state.spells, p -> {{ waits_here }}).instance
+                else array(event.instance)
+            end
+            when event.what = 'message' then array_distinct(filter(state.spells, p -> {{ waits_here }}).instance)
+            when event.what in ('delivered', 'failed') then array_distinct(filter(state.refs, r -> {{ is_reported }}).instance)
+            when event.what = 'start' then filter(
+                state.instances, i -> i.subscription = event.subscription and i.state = 4 and i.reason = 'subscription_stopped'
+            ).instance
+            when event.what = 'unenlist' then filter(state.instances, i -> i.subscription = event.subscription).instance
+            else {{ named }}.instance
         end,
-        'founds', {{ e }}.what = 'message' and ({{ e }}.mode = 'plain' or {{ e }}.mode = 'line' and not exists({{ s }}.spells, p -> {{ waits_here }}))
-            or {{ e }}.what = 'subscribe' and not exists({{ s }}.instances, i -> i.instance = {{ e }}.instance)
+        'founds',
+        event.what = 'message' and (event.mode = 'plain' or event.mode = 'line' and not exists(state.spells, p -> {{ waits_here }}))
+        or event.what = 'subscribe' and not exists(state.instances, i -> i.instance = event.instance)
     )), t -> named_struct('targets', t.targets, 'founds', t.founds, 'problem', case
-        when {{ e }}.what in ('message', 'start', 'unenlist') then null
-        when {{ e }}.what in ('delivered', 'failed') then case when size(t.targets) = 0 then 'no_attempt' end
-        when {{ e }}.what = 'subscribe' then case when exists({{ its }}{{ e }}.instance), i -> i.state = 32) then 'not_applicable' end
-        when {{ e }}.what = 'unsubscribe'
-            then case when not exists({{ s }}.spells, p -> p.until_place is null and {{ is_left }}) then 'not_applicable' end
+        when event.what in ('message', 'start', 'unenlist') then null
+        when event.what in ('delivered', 'failed') then case when size(t.targets) = 0 then 'no_attempt' end
+        when event.what = 'subscribe' then case when exists({{ named }}, i -> i.state = 32) then 'not_applicable' end
+        when event.what = 'unsubscribe'
+            then case when not exists(state.spells, p -> p.until_place is null and {{ is_unsubscribed }}) then 'not_applicable' end
         when size(t.targets) = 0 then 'unknown_instance'
-        when {{ e }}.what = 'terminate' then null
-        when {{ e }}.what = 'complete' then case when exists({{ its }}{{ e }}.instance), i -> i.state = 32) then 'not_applicable' end
-        when {{ e }}.what = 'resume' then case when not exists({{ its }}{{ e }}.instance), i -> i.state = 4) then 'not_applicable' end
-        when exists({{ its }}{{ e }}.instance), i -> {{ is_held }}) then 'not_applicable'
-    end))[0]), meant -> case
-        when meant.problem is not null then {{ box_with('life', s, {
-            'answers': 'concat(' ~ s ~ '.answers, array('
-                ~ box_struct('answer', {'intake': e ~ '.input_intake', 'place': e ~ '.input_place', 'problem': 'meant.problem'}) ~ '))',
-        }) }}
+        when event.what = 'terminate' then null
+        when event.what = 'complete' then case when exists({{ named }}, i -> i.state = 32) then 'not_applicable' end
+        when event.what = 'resume' then case when not exists({{ named }}, i -> i.state = 4) then 'not_applicable' end
+        when exists({{ named }}, i -> i.state in (4, 32)) then 'not_applicable'
+    end)), meant -> case
+        when meant.problem is not null then {% call updated('state', types.life) %} {{ answered }} as answers {% endcall %}
         else named_struct(
             'instances', concat(
-                transform(filter({{ s }}.instances, i -> not (meant.founds and i.instance = {{ e }}.instance and {{ e }}.mode = 'plain') and not {{ is_removed }}), i -> {{ box_with('instance', 'i', {
-                    'state': 'case when ' ~ is_target ~ 'i.instance) then ' ~ state_after ~ ' else i.state end',
-                    'reason': 'case when not ' ~ is_target ~ 'i.instance) then i.reason when ' ~ e
-                        ~ ".what = 'suspend' then 'suspended' when " ~ e ~ ".what = 'failed' then 'delivery_failed' when "
-                        ~ e ~ ".what = 'complete' then 'completed_with_discarded_messages' when " ~ e
-                        ~ ".what in ('resume', 'start', 'ready', 'begin', 'dehydrate', 'break') then null else i.reason end",
-                    'changed_us': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e
-                        ~ ".what not in ('message', 'delivered', 'subscribe', 'unsubscribe') then " ~ e ~ '.at.us else i.changed_us end',
-                    'process_id': 'case when ' ~ is_target ~ 'i.instance) then case ' ~ e ~ ".what when 'begin' then " ~ e
-                        ~ ".process_id when 'break' then i.process_id when 'message' then i.process_id when 'delivered' then i.process_id"
-                        " when 'subscribe' then i.process_id when 'unsubscribe' then i.process_id end else i.process_id end",
-                    'error_code': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('suspend', 'failed') then " ~ e
-                        ~ '.error_code when ' ~ is_target ~ 'i.instance) and ' ~ e
-                        ~ ".what in ('resume', 'start', 'complete') then null else i.error_code end",
-                    'error_description': 'case when ' ~ is_target ~ 'i.instance) and ' ~ e ~ ".what in ('suspend', 'failed') then " ~ e
-                        ~ '.error_description when ' ~ is_target ~ 'i.instance) and ' ~ e
-                        ~ ".what in ('resume', 'start', 'complete') then null else i.error_description end",
-                    'reference_count': 'i.reference_count + case when ' ~ e ~ ".what = 'message' and " ~ is_target
-                        ~ 'i.instance) then 1 else 0 end',
-                }) }}),
-                case when meant.founds and not ({{ ends_at_once }}) then array({{ box_struct('instance', {
-                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'version': e ~ '.version',
-                    'state': founding_state,
-                    'reason': 'case when ' ~ e ~ ".what = 'message' and " ~ e ~ ".is_stopped then 'subscription_stopped' end",
-                    'created_us': e ~ '.at.us',
-                    'changed_us': e ~ '.at.us',
-                    'reference_count': 'case when ' ~ e ~ ".what = 'message' then 1 else 0 end",
-                }) }}) else array() end
+                transform(
+                    filter(
+                        state.instances,
+                        i -> not (meant.founds and i.instance = event.instance and event.mode = 'plain') and not {{ is_removed }}
+                    ),
+                    i -> case when {{ is_target }} then {% call updated('i', types.instance) %}
+                        {{ state_after }} as state,
+                        case
+                            when event.what = 'suspend' then 'suspended'
+                            when event.what = 'failed' then 'delivery_failed'
+                            when event.what = 'complete' then 'completed_with_discarded_messages'
+                            when event.what not in ('resume', 'start', 'ready', 'begin', 'dehydrate', 'break') then i.reason
+                        end as reason,
+                        if({{ changes_state }}, event.at.us, i.changed_us) as changed_us,
+                        case
+                            when event.what = 'begin' then event.process_id
+                            when event.what = 'break' or not ({{ changes_state }}) then i.process_id
+                        end as process_id,
+                        {% for field in ['error_code', 'error_description'] -%}
+                        case
+                            when event.what in ('suspend', 'failed') then event.{{ field }}
+                            when event.what not in ('resume', 'start', 'complete') then i.{{ field }}
+                        end as {{ field }},
+                        {% endfor -%}
+                        i.reference_count + if(event.what = 'message', 1, 0) as reference_count
+                    {% endcall %} else i end
+                ),
+                case when meant.founds and not ({{ ends_at_once }}) then array({% call box_struct('instance') %}
+                    {{ founded }},
+                    event.version as version,
+                    {{ founding_state }} as state,
+                    case when event.what = 'message' and event.is_stopped then 'subscription_stopped' end as reason,
+                    event.at.us as created_us,
+                    event.at.us as changed_us,
+                    if(event.what = 'message', 1, 0) as reference_count
+                {% endcall %}) else array() end
             ),
             'refs', concat(
-                transform({{ s }}.refs, r -> case
+                transform(state.refs, r -> case
                     when r.queue = 'done' then r
-                    when {{ e }}.what = 'delivered' and {{ is_meant }} then {{ box_with('reference', 'r', done) }}
-                    when {{ e }}.what = 'failed' and {{ is_meant }} then {{ box_with('reference', 'r', {
-                        'queue': "'QS'", 'reason': "'delivery_failed'", 'is_resumable': 'true', 'suspended_us': e ~ '.at.us',
-                        'error_code': e ~ '.error_code', 'error_description': e ~ '.error_description',
-                    }) }}
-                    when {{ e }}.what in ('terminate', 'unenlist') and {{ is_target }}r.instance) or {{ e }}.what = 'unenlist' and r.subscription = {{ e }}.subscription
-                        then {{ box_with('reference', 'r', done) }}
-                    when {{ e }}.what = 'complete' and {{ is_target }}r.instance) and not r.is_acknowledged then {{ box_with('reference', 'r', done) }}
-                    when {{ e }}.what = 'complete' and {{ is_target }}r.instance) then {{ box_with('reference', 'r', {
-                        'queue': "'QS'",
-                        'reason': "'completed_with_discarded_messages'",
-                        'is_resumable': 'false',
-                        'suspended_us': e ~ '.at.us',
-                        'error_code': 'null', 'error_description': 'null',
-                    }) }}
-                    when {{ is_freed }} then {{ box_with('reference', 'r', freed) }}
-                    when {{ e }}.what in ('suspend', 'failed') and {{ is_target }}r.instance) and r.queue = 'Q' then {{ box_with('reference', 'r', {
-                        'queue': "'QS'",
-                        'reason': "'instance_suspended'",
-                        'is_resumable': e ~ ".what = 'failed' or " ~ e ~ '.is_resumable',
-                        'suspended_us': e ~ '.at.us',
-                    }) }}
-                    when {{ e }}.what = 'suspend' and {{ is_target }}r.instance) and not {{ e }}.is_resumable then {{ box_with('reference', 'r', {'is_resumable': 'false'}) }}
+                    when
+                        event.what = 'delivered' and {{ is_reported }}
+                        or event.what in ('terminate', 'unenlist') and {{ is_of_target }}
+                        or event.what = 'unenlist' and r.subscription = event.subscription
+                        or event.what = 'complete' and {{ is_of_target }} and not r.is_acknowledged
+                        then {% call updated('r', types.reference) %}
+                            'done' as queue, null as reason, event.at.us as settled_us
+                        {% endcall %}
+                    when event.what = 'failed' and {{ is_reported }} then {% call updated('r', types.reference) %}
+                        'QS' as queue, 'delivery_failed' as reason, true as is_resumable, event.at.us as suspended_us,
+                        event.error_code as error_code, event.error_description as error_description
+                    {% endcall %}
+                    when event.what = 'complete' and {{ is_of_target }} then {% call updated('r', types.reference) %}
+                        'QS' as queue, 'completed_with_discarded_messages' as reason, false as is_resumable, event.at.us as suspended_us,
+                        null as error_code, null as error_description
+                    {% endcall %}
+                    when {{ is_freed }} then {% call updated('r', types.reference) %}
+                        -- Without acknowledged delivery no outcome follows, so a freed reference is done at once.
+                        if(r.is_acknowledged, 'Q', 'done') as queue,
+                        event.at.us as enqueued_us,
+                        case when not r.is_acknowledged then event.at.us end as settled_us,
+                        case when r.instance = '' then {{ entered_as('event.at') }} end as entered_as,
+                        null as reason, null as suspended_us, null as error_code, null as error_description
+                    {% endcall %}
+                    when event.what in ('suspend', 'failed') and {{ is_of_target }} and r.queue = 'Q'
+                        then {% call updated('r', types.reference) %}
+                            'QS' as queue, 'instance_suspended' as reason, event.at.us as suspended_us,
+                            event.what = 'failed' or event.is_resumable as is_resumable
+                        {% endcall %}
+                    when event.what = 'suspend' and {{ is_of_target }} and not event.is_resumable
+                        then {% call updated('r', types.reference) %} false as is_resumable {% endcall %}
                     else r
                 end),
-                case when {{ e }}.what = 'message' then transform(
+                case when event.what = 'message' then transform(
                     transform(meant.targets, k -> named_struct(
                         'instance', k,
-                        'held_in', case when not meant.founds then get({{ its }}k), 0).state end,
-                        'founder', case when meant.founds then {{ e }}.founder else get({{ its }}k), 0).founder end
+                        'held_in', case when not meant.founds then get(filter(state.instances, i -> i.instance = k), 0).state end,
+                        'founder', if(meant.founds, event.founder, get(filter(state.instances, i -> i.instance = k), 0).founder)
                     )),
-                    k -> {{ new_reference(e, 'k', 'meant.founds') }}
+                    k -> {{ new_reference('event', 'k', 'meant.founds') }}
                 ) else array() end
             ),
             'spells', concat(
-                transform({{ s }}.spells, p -> case
+                transform(state.spells, p -> case
                     when p.until_place is null and (
-                        {{ e }}.what = 'message' and {{ e }}.is_once and {{ waits_here }}
-                        or {{ e }}.what in ('complete', 'terminate', 'unenlist') and {{ is_target }}p.instance)
-                        or {{ e }}.what = 'unsubscribe' and {{ is_left }}
-                    ) then {{ box_with('spell', 'p', {'until_place': e ~ '.at'}) }}
+                        event.what = 'message' and event.is_once and {{ waits_here }}
+                        or event.what in ('complete', 'terminate', 'unenlist') and array_contains(meant.targets, p.instance)
+                        or event.what = 'unsubscribe' and {{ is_unsubscribed }}
+                    ) then {% call updated('p', types.spell) %} event.at as until_place {% endcall %}
                     else p
                 end),
                 case
-                    when {{ e }}.what = 'message' and {{ e }}.mode = 'line' and meant.founds
-                        or {{ e }}.what = 'subscribe' and not exists({{ s }}.spells, p -> {{ waits_here }} and p.instance = {{ e }}.instance)
-                        then array({{
-                             box_struct(
-                                'spell',
-                                {
-                                    'instance': e ~ '.instance',
-                                    'subscription': e ~ '.subscription',
-                                    'correlation': e ~ '.correlation',
-                                    'from_place': e ~ '.at'
-                                }
-                            ) 
-                        }})
+                    when
+                        event.what = 'message' and event.mode = 'line' and meant.founds
+                        or event.what = 'subscribe' and not exists(state.spells, p -> {{ waits_here }} and p.instance = event.instance)
+                        then array({% call box_struct('spell') %}
+                            event.instance as instance, event.subscription as subscription, event.correlation as correlation,
+                            event.at as from_place
+                        {% endcall %})
                     else array()
                 end
             ),
             'steps', concat(
-                {{ s }}.steps,
+                state.steps,
                 transform(
-                    filter({{ s }}.instances, i -> {{ is_removed }} or {{ is_target }}i.instance) and {{ e }}.what not in ('message', 'delivered', 'subscribe', 'unsubscribe')),
-                    i -> {{ box_struct('step', {
-                        'instance': 'i.instance', 'founder': 'i.founder', 'subscription': 'i.subscription', 'at_us': e ~ '.at.us',
-                        'changed_by': e ~ '.said_by',
-                        'state': 'case when ' ~ is_removed ~ ' then case when ' ~ e
-                            ~ ".what in ('terminate', 'unenlist') then 128 else 512 end else " ~ state_after ~ ' end',
-                    }) }}
+                    filter(state.instances, i -> {{ is_removed }} or {{ is_target }} and {{ changes_state }}),
+                    i -> {% call box_struct('step') %}
+                        i.instance as instance, i.founder as founder, i.subscription as subscription,
+                        event.at.us as at_us, event.said_by as changed_by,
+                        if({{ is_removed }}, if(event.what in ('terminate', 'unenlist'), 128, 512), {{ state_after }}) as state
+                    {% endcall %}
                 ),
-                case when meant.founds then array({{ box_struct('step', {
-                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us',
-                    'changed_by': 'coalesce(' ~ e ~ ".said_by, 'routing')",
-                    'state': founding_state,
-                }) }}) else array() end,
-                case when meant.founds and {{ ends_at_once }} then array({{ box_struct('step', {
-                    'instance': e ~ '.instance', 'founder': e ~ '.founder', 'subscription': e ~ '.subscription', 'at_us': e ~ '.at.us',
-                    'changed_by': "'routing'", 'state': 512,
-                }) }}) else array() end
+                case when meant.founds then array({% call box_struct('step') %}
+                    {{ founded }}, event.at.us as at_us, coalesce(event.said_by, 'routing') as changed_by, {{ founding_state }} as state
+                {% endcall %}) else array() end,
+                case when meant.founds and {{ ends_at_once }} then array({% call box_struct('step') %}
+                    {{ founded }}, event.at.us as at_us, 'routing' as changed_by, 512 as state
+                {% endcall %}) else array() end
             ),
-            'answers', case when {{ e }}.input_intake is null then {{ s }}.answers else concat({{ s }}.answers, array({{ box_struct('answer', {'intake': e ~ '.input_intake', 'place': e ~ '.input_place'}) }})) end
+            'answers', if(event.input_intake is null, state.answers, {{ answered }})
         )
     end)[0]
 {%- endmacro %}

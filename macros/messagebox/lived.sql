@@ -8,7 +8,7 @@
         aggregate(
             slice(events, 1, size(events) - size(followers)),
             cast(named_struct('instances', instances, 'refs', refs, 'spells', spells, 'steps', array(), 'answers', array()) as {{ box_type('life') }}),
-            (state, event) -> {{ life_after('state', 'event') }},
+            (state, event) -> {{ life_after() }},
             state -> {{ life_with_followers('state', 'followers') }}
         ) as life
     from (
