@@ -5,6 +5,7 @@
     -#}
     {%- set type = fields.get(cursor) -%}
     {{ cursor }} is null
-    {%- if type in ['timestamp', 'timestamp_ntz'] %} or {{ cursor }} < {{ literal_of_cursor(-62135596800000000, type) }} or {{ cursor }} > {{ literal_of_cursor(253402300799999999, type) }}
+    {%- if type in ['timestamp', 'timestamp_ntz'] %} or {{ cursor }} < {{ literal_of_cursor(-62135596800000000, type) }}
+        or {{ cursor }} > {{ literal_of_cursor(253402300799999999, type) }}
     {%- endif -%}
 {%- endmacro %}

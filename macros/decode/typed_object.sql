@@ -12,7 +12,8 @@
         {%- do return("from_json(concat('{\"v\":', " ~ text ~ ", '}')" ~ as_read) -%}
     {%- endif -%}
     transform(
-        transform(array({{ text }}), _text -> named_struct('text', _text, 'lower', lower(_text), 'value', from_json(concat('{"v":', _text, '}'){{ as_read }})),
+        transform(array({{ text }}),
+            _text -> named_struct('text', _text, 'lower', lower(_text), 'value', from_json(concat('{"v":', _text, '}'){{ as_read }})),
         _read -> case
             when ({{ conditions | join(' or ') }}) and not ({{ has_mark('_read.text', '_read.lower') }})
                 then {{ object_by_names(marked('_read.text'), type) }}

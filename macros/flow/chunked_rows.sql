@@ -28,7 +28,8 @@
         select
             *,
             sum(case when is_missing then 1 else 0 end) over ({{ line }}) as standing,
-            sum(chunk_count) over ({{ line }} order by position asc, kind asc rows between unbounded preceding and current row) - chunk_count as chunks_below
+            sum(chunk_count) over ({{ line }} order by position asc, kind asc rows between unbounded preceding and current row)
+                - chunk_count as chunks_below
         from (
             select
                 *,

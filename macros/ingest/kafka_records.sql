@@ -24,7 +24,8 @@
         file_path,
         place,
         {{ as_json('struct(' ~ own | join(', ') ~ ')') }} as raw_record,
-        concat('{', concat_ws(',', own_fields, nullif(regexp_extract({{ as_json('struct(' ~ others | join(', ') ~ ')') }}, '(?s)^.(.*).$'), '')), '}') as record_json
+        concat('{', concat_ws(',', own_fields,
+            nullif(regexp_extract({{ as_json('struct(' ~ others | join(', ') ~ ')') }}, '(?s)^.(.*).$'), '')), '}') as record_json
     from (
         select
             *,

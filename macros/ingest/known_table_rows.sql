@@ -9,7 +9,8 @@
             held.cursor,
             held.raw_record
         from {{ arrivals }} as held
-        inner join {{ table_bounds_relation(bounds) }} as bounds on held.file_path = bounds.file_path and held.cursor >= coalesce(bounds.lowest, held.cursor)
+        inner join {{ table_bounds_relation(bounds) }} as bounds
+            on held.file_path = bounds.file_path and held.cursor >= coalesce(bounds.lowest, held.cursor)
         {% if flags.FULL_REFRESH -%}
         where held.kind = 'record'
         {%- else -%}

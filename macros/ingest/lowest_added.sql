@@ -10,7 +10,8 @@
     {%- do return(run_query('
         select cast(min(' ~ cursor_as_bigint('lowest', {'lowest': type}) ~ ") as string)
         from (
-            select try_cast(" ~ field_of("from_json(added.stats, 'minValues map<string,string>').minValues", sql_text(checked.arrivals_cursor)) ~ ' as ' ~ type ~ ") as lowest
+            select try_cast(" ~ field_of("from_json(added.stats, 'minValues map<string,string>').minValues", sql_text(checked.arrivals_cursor))
+                ~ ' as ' ~ type ~ ") as lowest
             from (
                 select from_json(value, 'add struct<dataChange: boolean, stats: string>').add as added
                 from text." ~ quoted_name(location ~ '/_delta_log/*.json') ~ "

@@ -10,12 +10,14 @@
     {%- if doubtful and landing.format != 'text' -%}
         {%- set query -%}
             select file_path
-            from (select file_path, make_valid_utf8(coalesce(record_json, raw_record)) as json from ({{ landing_records(landing, doubtful.values() | list) }}))
+            from (select file_path, make_valid_utf8(coalesce(record_json, raw_record)) as json
+                from ({{ landing_records(landing, doubtful.values() | list) }}))
             where endswith(rtrim(json), '}')
             group by file_path
             having not bool_or(
                 contains(lower(json), 'arrived_at')
-                and coalesce(exists(map_entries(from_json(json, 'map<string,string>')), field -> lower(field.key) = 'arrived_at' and field.value <> ''), false)
+                and coalesce(exists(map_entries(from_json(json, 'map<string,string>')),
+                    field -> lower(field.key) = 'arrived_at' and field.value <> ''), false)
             )
             order by file_path
         {%- endset -%}

@@ -51,7 +51,8 @@
             select
                 file_path,
                 count(*) as versions,
-                max(struct(intake, file_size, {{ modified_us }} as modified_us, {{ 'read_state' if follows else 'cast(null as string)' }} as read_state)) as newest
+                max(struct(intake, file_size, {{ modified_us }} as modified_us,
+                    {{ 'read_state' if follows else 'cast(null as string)' }} as read_state)) as newest
             from {{ manifest }}
             where kind = 'file'
             group by file_path

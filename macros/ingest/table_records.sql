@@ -15,7 +15,8 @@
     {%- else -%}
     select
         file_path,
-        shiftleft(cast({{ ranges[0].ingest }} as bigint), 32) + row_number() over (partition by file_path order by kind asc, cursor asc, raw_record asc) as place,
+        shiftleft(cast({{ ranges[0].ingest }} as bigint), 32) + row_number()
+            over (partition by file_path order by kind asc, cursor asc, raw_record asc) as place,
         raw_record,
         cast(null as string) as record_json,
         cursor,

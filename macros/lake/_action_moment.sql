@@ -8,7 +8,8 @@
         when {{ intake }} = -9223372036854775808 then {{ moment_of_timer(us) }}
         when {{ intake }} is not null then named_struct(
             'us', {{ us }},
-            'ingest', if({{ intake }} > 0, 4611686018427387905 + 2 * shiftright({{ unmoved }}, 24), -2305843009213693952 + shiftright({{ unmoved }}, 24)),
+            'ingest', if({{ intake }} > 0, 4611686018427387905 + 2 * shiftright({{ unmoved }}, 24),
+                -2305843009213693952 + shiftright({{ unmoved }}, 24)),
             'arrived_us', {{ us }}, 'intake', {{ unmoved }}, 'place', {{ place }}
         )
     end

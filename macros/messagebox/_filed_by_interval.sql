@@ -16,7 +16,8 @@
         )), one -> one.low <= one.high and one.length <= 1099511627776), 1, 1),
         one -> named_struct(
             'operator', 'within', 'property', one.property, 'type', concat('pieces of ', one.length),
-            'keys', transform(sequence({{ piece_of('one.low', 'one.length') }}, {{ piece_of('one.high', 'one.length') }}), piece -> cast(piece as string))
+            'keys', transform(sequence({{ piece_of('one.low', 'one.length') }}, {{ piece_of('one.high', 'one.length') }}),
+                piece -> cast(piece as string))
         )
     )
 {%- endmacro %}

@@ -13,7 +13,8 @@
         nullif(transform(
             slice(array_sort(transform(
                 filter({{ predicates }}, p -> p.operator = 'in' and not p.ignore_case),
-                p -> named_struct('length', size(p.operands), 'operator', p.operator, 'property', p.property, 'type', p.operands[0].type, 'keys', {{ keys }})
+                p -> named_struct('length', size(p.operands), 'operator', p.operator, 'property', p.property, 'type', p.operands[0].type,
+                    'keys', {{ keys }})
             )), 1, 1), p -> struct(p.operator, p.property, p.type, p.keys)
         ), array()),
         {{ _filed_by_interval(predicates) }}

@@ -7,7 +7,8 @@
         component,
         aggregate(
             slice(events, 1, size(events) - size(followers)),
-            cast(named_struct('instances', instances, 'refs', refs, 'spells', spells, 'steps', array(), 'answers', array()) as {{ box_type('life') }}),
+            cast(named_struct('instances', instances, 'refs', refs, 'spells', spells, 'steps', array(), 'answers', array())
+                as {{ box_type('life') }}),
             (state, event) -> {{ life_after() }},
             state -> {{ life_with_followers('state', 'followers') }}
         ) as life
@@ -17,7 +18,8 @@
             happened.events,
             slice(
                 happened.events,
-                2 + array_max(transform(happened.events, (one, before_it) -> case when one.what = 'message' and one.mode = 'line' then 0 else before_it + 1 end)),
+                2 + array_max(transform(happened.events,
+                    (one, before_it) -> case when one.what = 'message' and one.mode = 'line' then 0 else before_it + 1 end)),
                 size(happened.events)
             ) as followers,
             coalesce(before.instances, array()) as instances,

@@ -5,7 +5,8 @@
     -#}
     {%- set e, k = event, target -%}
     {%- set code -%}
-        case when coalesce({{ k }}.held_in, 0) in (4, 32) then 8 when {{ e }}.is_stopped and ({{ e }}.mode <> 'line' or {{ founds }}) then 2 else 1 end
+        case when coalesce({{ k }}.held_in, 0) in (4, 32) then 8 when {{ e }}.is_stopped and ({{ e }}.mode <> 'line' or {{ founds }}) then 2
+            else 1 end
     {%- endset -%}
     {{ box_struct('reference', {
         'intake': e ~ '.intake', 'place': e ~ '.place', 'message_id': e ~ '.message_id', 'arrived_us': e ~ '.arrived_us',

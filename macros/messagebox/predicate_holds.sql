@@ -10,7 +10,9 @@
         else exists(
             transform(array({{ value }}), value -> struct(
                 {{ predicate }}.operator as operator,
-                transform({{ predicate }}.operands, operand -> {{ sign_of_operand('value', 'operand', predicate ~ '.operator', numbers ~ '[' ~ predicate ~ '.property]') }}) as signs
+                transform({{ predicate }}.operands,
+                    operand -> {{ sign_of_operand('value', 'operand', predicate ~ '.operator',
+                    numbers ~ '[' ~ predicate ~ '.property]') }}) as signs
             )), tried -> case
                 when tried.operator in ('eq', 'in') then exists(tried.signs, sign -> sign = 0)
                 when tried.operator in ('ne', 'not_in') then forall(tried.signs, sign -> sign <> 0)

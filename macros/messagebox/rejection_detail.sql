@@ -5,7 +5,8 @@
             when 'unknown_subscription' then concat('there is no subscription ', {{ record }}.subscription)
             when 'unknown_instance' then concat('there is no instance ', {{ record }}.instance_uid)
             when 'unknown_message' then concat('no reference of ', {{ message }}, ' is open')
-            when 'ambiguous_message' then concat('several references of ', {{ message }}, ' could be meant: name message_uid, subscription or instance_uid')
+            when 'ambiguous_message' then concat('several references of ', {{ message }},
+                ' could be meant: name message_uid, subscription or instance_uid')
             when 'no_attempt' then concat('no reference of ', {{ message }}, ' that matches is in the queue')
             when 'missing_field' then concat('values lack a name that ', coalesce({{ record }}.subscription, 'the subscription'), ' correlates by')
             when 'not_applicable' then case {{ record }}.action

@@ -42,7 +42,8 @@
         inner join {{ arrivals }} as files on files.kind = 'file' and files.intake = entries.intake
         union all
         {% elif settings().arrivals_relation is not none -%}
-        select {{ common }}, 1, cast(null as timestamp), 'landed', concat('in {{ settings().arrivals_relation }}, at ', {{ cursor_text('entries.intake') }}), cast(null as bigint)
+        select {{ common }}, 1, cast(null as timestamp), 'landed',
+            concat('in {{ settings().arrivals_relation }}, at ', {{ cursor_text('entries.intake') }}), cast(null as bigint)
         from entries
         union all
         {% endif -%}
@@ -55,7 +56,8 @@
                 concat('epoch ', entries.epoch), case when entries.is_last then 'the last message' end,
                 case
                     when entries.effective_arrived_at > entries.arrived_at
-                        then concat('counts as arriving at ', {{ utc_text('entries.effective_arrived_at') }}, ', because it landed after the clock had passed its time')
+                        then concat('counts as arriving at ', {{ utc_text('entries.effective_arrived_at') }},
+                            ', because it landed after the clock had passed its time')
                     when entries.effective_arrived_at < entries.arrived_at then 'with a time too far ahead to be used (max_ahead)'
                 end
             ) as what,
@@ -63,15 +65,19 @@
         from entries
         union all
         {% if found is not none -%}
-        select {{ common }}, 3, found.routed_at, 'routed', concat_ws(', ', concat('to ', found.subscription), concat('by match group ', found.matched_group), case when found.status_code <> 1 then 'into its suspended queue' end), found.batch_id
+        select {{ common }}, 3, found.routed_at, 'routed',
+            concat_ws(', ', concat('to ', found.subscription), concat('by match group ', found.matched_group),
+            case when found.status_code <> 1 then 'into its suspended queue' end), found.batch_id
         from (select {{ common }} from entries union all select {{ common }} from unordered as entries where {{ asked | join(' and ') }}) as entries
         inner join {{ found }} as found on found.intake = entries.intake and found.place = entries.place
         union all
         {% endif -%}
         {% if found is not none and unrouted is not none -%}
-        select {{ common }}, 3, unrouted.failed_at, 'not routed', concat_ws(', ', unrouted.reason, unrouted.status, unrouted.advice), cast(null as bigint)
+        select {{ common }}, 3, unrouted.failed_at, 'not routed', concat_ws(', ', unrouted.reason, unrouted.status, unrouted.advice),
+            cast(null as bigint)
         from (select * from unordered where {{ asked | join(' and ') }}) as entries
-        inner join {{ model_relation('int_resequencer__publications') }} as published on published.intake = entries.intake and published.place = entries.place
+        inner join {{ model_relation('int_resequencer__publications') }} as published
+            on published.intake = entries.intake and published.place = entries.place
         inner join {{ unrouted }} as unrouted on unrouted.message_uid = published.message_uid and unrouted.status <> 'rerouted'
         union all
         {% endif -%}
@@ -80,7 +86,8 @@
             coalesce(entries.settled_at, batches.clock) as at,
             case when entries.disposition = 'pending' then 'held' else entries.disposition end as hop,
             concat_ws(
-                ', ', entries.reason, entries.detail, concat(entries.late_by_ms, ' ms too late'), concat('at position ', entries.release_position, ' of its sequence'),
+                ', ', entries.reason, entries.detail, concat(entries.late_by_ms, ' ms too late'),
+                concat('at position ', entries.release_position, ' of its sequence'),
                 concat('blocked by number ', entries.blocked_by), concat('due at ', {{ utc_text('entries.due_at') }}),
                 concat('by batch ', entries.batch_id, ', whose clock was ', {{ utc_text('batches.clock') }})
             ) as what,
@@ -93,7 +100,8 @@
             ruleset, sequence_id, null as intake, null as place, 4 + attempt as step,
             coalesce(sent_at, begun_at) as at,
             'handed on' as hop,
-            concat_ws(', ', concat('attempt ', attempt), concat('to ', consumer), outcome, concat('reported at ', {{ utc_text('at') }}), detail) as what,
+            concat_ws(', ', concat('attempt ', attempt), concat('to ', consumer), outcome, concat('reported at ', {{ utc_text('at') }}),
+                detail) as what,
             batch_id
         from {{ attempts }}
         where {{ asked | join(' and ') }}

@@ -31,7 +31,8 @@
         {%- endfor -%}
         {%- for substitution in substitutions -%}
             {#- With a pattern that matches any text, Spark reports whether the group exists. -#}
-            {%- do patterns.setdefault('regexp_extract(\'\', ' ~ sql_text('(?:' ~ substitution[1].pattern ~ ')|') ~ ', ' ~ substitution[1].group ~ ')', {
+            {%- do patterns.setdefault('regexp_extract(\'\', ' ~ sql_text('(?:' ~ substitution[1].pattern ~ ')|') ~ ', '
+                ~ substitution[1].group ~ ')', {
                 'setting': place ~ substitution[0],
                 'pattern': substitution[1].text,
                 'remedy': 'use s/regex/replacement/ with a Java regular expression, and refer only to groups that the expression has',

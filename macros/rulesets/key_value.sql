@@ -4,7 +4,8 @@
         cast(null as {{ row_type('key_value') }})
     {%- elif ruleset.key | length == 1 -%}
         {%- set first = key_part_value(ruleset, 'keyed.sort_key') -%}
-        case when {{ first }} is not null then named_struct('first', {{ key_part_row(ruleset, first) }}, 'second', cast(null as {{ row_type('key_part') }})) end
+        case when {{ first }} is not null
+            then named_struct('first', {{ key_part_row(ruleset, first) }}, 'second', cast(null as {{ row_type('key_part') }})) end
     {%- else -%}
         {%- set first = key_part_value(ruleset, 'keyed.first_key') -%}
         {%- set second = key_part_value(ruleset, 'keyed.second_key') -%}

@@ -61,7 +61,8 @@
                 as lookup ({% for name in lookup.names %}value_{{ loop.index }}, {% endfor %}candidates)
         ) as _lookup_{{ number }}
             on {% for name in lookup.names -%}
-            {{ 'and ' if not loop.first }}regexp_replace({{ matched_value(name, 'tested.') }}, '(?:\\r\\n|[\\n\\r\\u0085\\u2028\\u2029])\\z', '') = _lookup_{{ number }}.value_{{ loop.index }}
+            {{ 'and ' if not loop.first }}regexp_replace({{ matched_value(name, 'tested.') }},
+                '(?:\\r\\n|[\\n\\r\\u0085\\u2028\\u2029])\\z', '') = _lookup_{{ number }}.value_{{ loop.index }}
             {% endfor %}
         {%- endfor %}
     ) as placed

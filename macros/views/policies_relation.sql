@@ -25,7 +25,8 @@
         rulesets.*,
         order_groups.* except (order_group, linked_by{{ ', ' ~ compared if compares }}),
         not (order_groups.is_session or order_groups.holds_whole or order_groups.reopens or order_groups.replaces)
-        and coalesce(order_groups.max_stand_ins, order_groups.ttl_us, order_groups.start_after_us) is null and order_groups.linked_by is null{{ ' and not order_groups.follows and order_groups.unique_us is null' if compares }}
+        and coalesce(order_groups.max_stand_ins, order_groups.ttl_us, order_groups.start_after_us) is null
+            and order_groups.linked_by is null{{ ' and not order_groups.follows and order_groups.unique_us is null' if compares }}
         and (order_groups.session_size is null or (order_groups.heartbeat_us is null and order_groups.on_overflow <> 'fail')) as is_tried,
         is_tried and order_groups.session_size is null as is_closed_form,
         cast({{ settings().advice_slice_us if settings().advice_slice_us is not none else 'null' }} as bigint) as slice_us,
@@ -38,7 +39,8 @@
         {%- for ruleset in ordering %}
         (
             {{- sql_text(ruleset.name) }}, {{ sql_text(ruleset.order_group) }}
-            {%- for field in _advice_field_names() %}, cast({{ ruleset.advice[field] if ruleset.advice[field] is not none else 'null' }} as double){% endfor -%}
+            {%- for field in _advice_field_names() %},
+            cast({{ ruleset.advice[field] if ruleset.advice[field] is not none else 'null' }} as double){% endfor -%}
         ){{ ',' if not loop.last }}
         {%- endfor %}
         as rulesets (ruleset, order_group, {{ _advice_field_names() | join(', ') }})

@@ -10,7 +10,8 @@
             else 'open'
         end as status,
         case
-            when bypassed_in_a_row >= 20 and not coalesce(size(gate.stops) > 0 or (pending_count > 0 and suspends_us <= clock_us), false) then 'all_bypassed'
+            when bypassed_in_a_row >= 20 and not coalesce(size(gate.stops) > 0 or (pending_count > 0 and suspends_us <= clock_us), false)
+                then 'all_bypassed'
             when is_closed then {{ closed_by() }}
             when size(gate.stops) > 0 then case when gate.stops[0].reason = 'parked' then 'dead_letter' else 'failed_delivery' end
             when pending_count > 0 and suspends_us <= clock_us then 'gap'
@@ -21,6 +22,8 @@
         case when is_closed then {{ closed_by() }} end as closed_by,
         {{ as_published('next_expected') }} as next_expected,
         pending_count + unconfirmed_count as deferred_count,
-        coalesce(gate.stops[0].number, case when pending_count > 0 and suspends_us <= clock_us then {{ as_published('next_expected') }} end) as suspended_at_number,
-        timestamp_micros(greatest(updated_us, unconfirmed_us, case when pending_count > 0 and suspends_us <= clock_us then suspends_us end)) as updated_at
+        coalesce(gate.stops[0].number,
+            case when pending_count > 0 and suspends_us <= clock_us then {{ as_published('next_expected') }} end) as suspended_at_number,
+        timestamp_micros(greatest(updated_us, unconfirmed_us,
+            case when pending_count > 0 and suspends_us <= clock_us then suspends_us end)) as updated_at
 {%- endmacro %}

@@ -34,7 +34,9 @@ final as (
     -- With nothing to route, store only the clock. Data that lands later must count as later than it.
     select
         {{ messagebox_row({
-            'batch': box_with('batch', 'batch', {'last_clock_us': run.clock_us, 'until_place': box_with('place', 'batch.until_place', {'us': run.clock_us, 'run': 'batch.run + 1'})}),
+            'batch': box_with('batch', 'batch',
+                {'last_clock_us': run.clock_us,
+                'until_place': box_with('place', 'batch.until_place', {'us': run.clock_us, 'run': 'batch.run + 1'})}),
             'batch_id': '0', 'disposition': "'current'", 'batch_group': '0',
         }) }}
     from newest
@@ -97,19 +99,28 @@ reference_rows as (
     -- Routing decisions. They never change.
     select
         {{ messagebox_row({
-            'intake': 'reference.intake', 'place': 'reference.place', 'message_id': 'reference.message_id' if keeps_message_ids() else 'case when reference.is_acknowledged then reference.message_id end',
+            'intake': 'reference.intake', 'place': 'reference.place',
+            'message_id': 'reference.message_id' if keeps_message_ids()
+                else 'case when reference.is_acknowledged then reference.message_id end',
             'subscription': 'reference.subscription', 'version': 'reference.version', 'matched_group': 'reference.matched_group',
-            'founder_intake': "case when not is_own then reference.founder.intake end", 'founder_place': "case when not is_own then reference.founder.place end",
+            'founder_intake': "case when not is_own then reference.founder.intake end",
+            'founder_place': "case when not is_own then reference.founder.place end",
             'founder_message_id': "case when not is_own then reference.founder.message_id end",
-            'founder_subscription': "case when not is_own then reference.founder.subscription end", 'given_instance': 'reference.founder.given',
-            'status_code': 'reference.status_code', 'at_us': 'reference.at_us', 'arrived_us': 'nullif(reference.arrived_us, reference.at_us)',
-            'is_acknowledged': 'reference.is_acknowledged', 'entered_as': 'case when reference.status_code = 1 then reference.entered_as end', 'disposition': "'reference'",
+            'founder_subscription': "case when not is_own then reference.founder.subscription end",
+            'given_instance': 'reference.founder.given',
+            'status_code': 'reference.status_code', 'at_us': 'reference.at_us',
+            'arrived_us': 'nullif(reference.arrived_us, reference.at_us)',
+            'is_acknowledged': 'reference.is_acknowledged',
+            'entered_as': 'case when reference.status_code = 1 then reference.entered_as end', 'disposition': "'reference'",
             'kind': "case when reference.instance = '' then 'ordered' when is_simple then 'plain' when is_own then 'founded' else 'joined' end",
         }) }}
     from (
         select
             refs.*,
-            coalesce(reference.founder.intake = reference.intake and reference.founder.place = reference.place and reference.founder.subscription = reference.subscription, false) as is_own
+            coalesce(
+                reference.founder.intake = reference.intake and reference.founder.place = reference.place
+                and reference.founder.subscription = reference.subscription, false
+            ) as is_own
         from refs
         {{ 'cross join within_limit' if settings().max_references is not none }}
         where reference.is_new{{ ' and within_limit.holds' if settings().max_references is not none }}
@@ -122,7 +133,8 @@ open_rows as (
     -- References that are not done. The ledger takes over those that have entered the queue of an ordered subscription.
     select
         {{ messagebox_row({
-            'component': 'component', 'subscription': 'reference.subscription', 'reference': box_with('reference', 'reference', {'is_new': 'false'}),
+            'component': 'component', 'subscription': 'reference.subscription',
+            'reference': box_with('reference', 'reference', {'is_new': 'false'}),
             'kind': "case when is_simple then 'simple' end", 'disposition': "'open'",
         }) }}
     from refs
@@ -135,11 +147,18 @@ change_rows as (
     -- References that have changed after routing, and are done.
     select
         {{ messagebox_row({
-            'intake': 'reference.intake', 'place': 'reference.place', 'subscription': 'reference.subscription', 'given_instance': 'reference.founder.given',
-            'founder_intake': 'reference.founder.intake', 'founder_place': 'reference.founder.place', 'founder_message_id': 'reference.founder.message_id',
-            'founder_subscription': 'reference.founder.subscription', 'message_id': 'reference.message_id' if keeps_message_ids() else 'case when reference.is_acknowledged then reference.message_id end', 'version': 'reference.version', 'status_code': 'reference.status_code',
-            'at_us': 'reference.at_us', 'arrived_us': 'nullif(reference.arrived_us, reference.at_us)', 'is_acknowledged': 'reference.is_acknowledged',
-            'enqueued_us': 'reference.enqueued_us', 'entered_as': 'reference.entered_as', 'settled_us': 'reference.settled_us', 'queue': 'reference.queue',
+            'intake': 'reference.intake', 'place': 'reference.place', 'subscription': 'reference.subscription',
+            'given_instance': 'reference.founder.given',
+            'founder_intake': 'reference.founder.intake', 'founder_place': 'reference.founder.place',
+            'founder_message_id': 'reference.founder.message_id',
+            'founder_subscription': 'reference.founder.subscription',
+            'message_id': 'reference.message_id' if keeps_message_ids()
+                else 'case when reference.is_acknowledged then reference.message_id end', 'version': 'reference.version',
+                'status_code': 'reference.status_code',
+            'at_us': 'reference.at_us', 'arrived_us': 'nullif(reference.arrived_us, reference.at_us)',
+            'is_acknowledged': 'reference.is_acknowledged',
+            'enqueued_us': 'reference.enqueued_us', 'entered_as': 'reference.entered_as', 'settled_us': 'reference.settled_us',
+            'queue': 'reference.queue',
             'kind': "case when reference.instance = '' then 'ordered' else 'reference' end", 'disposition': "'change'",
         }) }}
     from refs
@@ -154,8 +173,10 @@ step_rows as (
     select
         {{ messagebox_row({
             'subscription': 'step.subscription', 'founder_intake': 'step.founder.intake', 'founder_place': 'step.founder.place',
-            'founder_message_id': 'step.founder.message_id', 'founder_subscription': 'step.founder.subscription', 'given_instance': 'step.founder.given',
-            'state': 'step.state', 'at_us': 'step.at_us', 'changed_by': 'step.changed_by', 'attempts': 'turn', 'kind': "'instance'", 'disposition': "'change'",
+            'founder_message_id': 'step.founder.message_id', 'founder_subscription': 'step.founder.subscription',
+            'given_instance': 'step.founder.given',
+            'state': 'step.state', 'at_us': 'step.at_us', 'changed_by': 'step.changed_by', 'attempts': 'turn', 'kind': "'instance'",
+            'disposition': "'change'",
         }) }}
     from lives
         lateral view posexplode(lives.life.steps) steps as turn, step
@@ -185,8 +206,10 @@ copied_rows as (
     -- Carried rows that had no event in this batch.
     select
         {{ messagebox_row({
-            'component': 'carried.component', 'subscription': 'coalesce(carried.reference.subscription, carried.instance.subscription)', 'reference': 'carried.reference',
-            'instance': "case when carried.disposition = 'instance' then carried.instance end", 'spells': 'carried.spells', 'kind': 'carried.kind', 'disposition': 'carried.disposition',
+            'component': 'carried.component', 'subscription': 'coalesce(carried.reference.subscription, carried.instance.subscription)',
+            'reference': 'carried.reference',
+            'instance': "case when carried.disposition = 'instance' then carried.instance end", 'spells': 'carried.spells',
+            'kind': 'carried.kind', 'disposition': 'carried.disposition',
         }) }}
     from {{ ref('int_resequencer__box_carried_forward') }} as carried
     left anti join (select component from lives) as touched on carried.component = touched.component
@@ -197,8 +220,10 @@ failure_rows as (
 
     select
         {{ messagebox_row({
-            'intake': 'intake', 'place': 'place', 'message_id': 'message_id' if keeps_message_ids() else 'null', 'reason': 'reason', 'at_us': 'at_us', 'attempts': 'attempts', 'moment': 'moment',
-            'queue': 'status', 'settled_us': 'coalesce(rerouted_us, terminated_us)', 'changed_by': 'settled_by', 'kind': "'failure'", 'disposition': 'kept_as',
+            'intake': 'intake', 'place': 'place', 'message_id': 'message_id' if keeps_message_ids() else 'null', 'reason': 'reason',
+            'at_us': 'at_us', 'attempts': 'attempts', 'moment': 'moment',
+            'queue': 'status', 'settled_us': 'coalesce(rerouted_us, terminated_us)', 'changed_by': 'settled_by', 'kind': "'failure'",
+            'disposition': 'kept_as',
         }) }}
     from failures
         lateral view explode(array_compact(array(
@@ -292,7 +317,8 @@ answer_rows as (
 
     select
         {{ messagebox_row({
-            'intake': 'intake', 'place': 'place', 'input': 'record', 'kind': 'kind', 'reason': 'problem', 'detail': 'coalesce(fault.detail, ' ~ rejection_detail('problem', 'record') ~ ')', 'raw_record': 'raw_record',
+            'intake': 'intake', 'place': 'place', 'input': 'record', 'kind': 'kind', 'reason': 'problem',
+            'detail': 'coalesce(fault.detail, ' ~ rejection_detail('problem', 'record') ~ ')', 'raw_record': 'raw_record',
             'at_us': 'case when at.us > -9223372036854775808 then at.us else (select this_wave.clock_us from wave as this_wave) end',
             'disposition': "case when problem is null then 'applied' else 'rejected' end",
         }) }}
@@ -310,7 +336,8 @@ waiting_rows as (
     union all
     select
         {{ messagebox_row({
-            'intake': 'later.intake', 'place': 'later.place', 'input': 'later.record', 'kind': 'later.kind', 'reason': 'later.fault.reason', 'detail': 'later.fault.detail',
+            'intake': 'later.intake', 'place': 'later.place', 'input': 'later.record', 'kind': 'later.kind', 'reason': 'later.fault.reason',
+            'detail': 'later.fault.detail',
             'raw_record': 'later.raw_record', 'moment': 'later.at', 'disposition': "'input'",
         }) }}
     from {{ ref('int_resequencer__box_reports') }} as later
@@ -322,11 +349,14 @@ waiting_rows as (
 batch_rows as (
 
     {% set this_batch = box_struct('batch', {
-        'number': 'wave.number', 'run': 'wave.run', 'clock_us': 'wave.clock_us', 'last_clock_us': 'wave.clock_us', 'previous_clock_us': 'wave.previous_clock_us',
-        'arrivals_from': run.arrivals_new | tojson, 'arrivals_to': run.arrivals_to | tojson, 'inputs_from': run.inputs_new | tojson, 'inputs_to': run.inputs_to | tojson,
+        'number': 'wave.number', 'run': 'wave.run', 'clock_us': 'wave.clock_us', 'last_clock_us': 'wave.clock_us',
+        'previous_clock_us': 'wave.previous_clock_us',
+        'arrivals_from': run.arrivals_new | tojson, 'arrivals_to': run.arrivals_to | tojson, 'inputs_from': run.inputs_new | tojson,
+        'inputs_to': run.inputs_to | tojson,
         'from_place': 'wave.from_place', 'until_place': 'wave.until_place', 'is_whole': 'wave.is_whole',
         'open_arrivals_from': run.arrivals_from | tojson, 'open_inputs_from': run.inputs_from | tojson,
-        'invocation': sql_text(invocation_id), 'message_identity': sql_text(settings().message_identity) if settings().message_identity is not none else 'null',
+        'invocation': sql_text(invocation_id),
+        'message_identity': sql_text(settings().message_identity) if settings().message_identity is not none else 'null',
         'newest_count': run.newest_count | tojson,
     }) -%}
     select

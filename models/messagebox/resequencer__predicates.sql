@@ -20,7 +20,10 @@ final as (
         cast(conditions.number + 1 as int) as position,
         conditions.predicate.property,
         conditions.predicate.operator,
-        case when conditions.predicate.operator in ('in', 'not_in') then to_json(conditions.predicate.operands.value) else conditions.predicate.operands[0].value end as value,
+        case
+            when conditions.predicate.operator in ('in', 'not_in') then to_json(conditions.predicate.operands.value)
+            else conditions.predicate.operands[0].value
+        end as value,
         conditions.predicate.operands[0].type as value_type,
         case conditions.predicate.operator
             when 'eq' then 'EqualsPredicates'

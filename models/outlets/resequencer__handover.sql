@@ -64,7 +64,10 @@ led as (
 limited as (
 
     -- For outlets with a capacity, finds the batch that hands each message over.
-    {{ handed_over_rows('(select * from led where capacity is not null)', 'batch_id asc, left_at asc, sequence_id asc, release_position asc, ruleset asc, message_id asc') }}
+    {{ handed_over_rows(
+        '(select * from led where capacity is not null)',
+        'batch_id asc, left_at asc, sequence_id asc, release_position asc, ruleset asc, message_id asc'
+    ) }}
 
 ),
 {% endif %}

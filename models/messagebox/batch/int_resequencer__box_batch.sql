@@ -50,7 +50,8 @@ final as (
         asked.until_place is null as is_whole,
         -- Everything that the next run ingests sorts after this position.
         coalesce(asked.until_place, {{ box_struct('place', {
-            'us': run.clock_us, 'is_late': 1, 'run': run.number + 1, 'rank': -1, 'own_us': -9223372036854775808, 'intake': 0, 'place': 0, 'turn': 0,
+            'us': run.clock_us, 'is_late': 1, 'run': run.number + 1, 'rank': -1, 'own_us': -9223372036854775808, 'intake': 0, 'place': 0,
+            'turn': 0,
         }) }}) as until_place
     from asked
     left join newest on true

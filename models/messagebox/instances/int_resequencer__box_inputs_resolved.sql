@@ -158,7 +158,9 @@ final as (
         case when meant_at.component is not null then struct(meant_at.intake, meant_at.place, meant_at.subscription) end as reference,
         case
             when meant.found is null then 'unknown_message'
-            when size(meant.found) > 1 or (outcomes.record.subscription is null and outcomes.record.instance_uid is null and meant.routed_with > 1) then 'ambiguous_message'
+            when size(meant.found) > 1 then 'ambiguous_message'
+            when outcomes.record.subscription is null and outcomes.record.instance_uid is null and meant.routed_with > 1
+                then 'ambiguous_message'
             when meant_at.component is null then 'no_attempt'
         end as problem
     from outcomes

@@ -58,9 +58,12 @@ messages as (
         {{ box_struct('event', {
             'at': 'matches.at', 'what': "'message'", 'subscription': 'matches.subscription', 'correlation': 'matches.correlation',
             'instance': "case when matches.mode in ('plain', 'line') then matches.instance end",
-            'founder': box_struct('founder', {'intake': 'matches.intake', 'place': 'matches.place', 'message_id': 'matches.message_id', 'subscription': 'matches.subscription'}),
+            'founder': box_struct('founder',
+                {'intake': 'matches.intake', 'place': 'matches.place', 'message_id': 'matches.message_id',
+                'subscription': 'matches.subscription'}),
             'intake': 'matches.intake', 'place': 'matches.place', 'message_id': 'matches.message_id', 'arrived_us': 'matches.arrived_us',
-            'version': 'matches.version', 'matched_group': 'matches.matched_group', 'mode': 'matches.mode', 'is_stopped': 'matches.is_stopped',
+            'version': 'matches.version', 'matched_group': 'matches.matched_group', 'mode': 'matches.mode',
+            'is_stopped': 'matches.is_stopped',
             'is_acknowledged': 'matches.is_acknowledged', 'is_once': 'matches.is_once', 'routed_with': 'matches.match_count',
         }) }} as event
     from matches
@@ -74,10 +77,14 @@ reported as (
     select
         component,
         {{ box_struct('event', {
-            'at': 'at', 'what': 'what', 'subscription': 'coalesce(reference.subscription, record.subscription)', 'correlation': 'correlation', 'instance': 'instance',
-            'founder': 'founder', 'version': 'version', 'intake': 'reference.intake', 'place': 'reference.place', 'is_resumable': "coalesce(lower(record.resumable) <> 'false', true)",
-            'process_id': 'record.process_id', 'error_code': 'record.error_code', 'error_description': 'coalesce(record.error_description, record.detail)',
-            'said_by': "case kind when 'action' then record.action_id else 'delivery' end", 'input_intake': 'intake', 'input_place': 'place',
+            'at': 'at', 'what': 'what', 'subscription': 'coalesce(reference.subscription, record.subscription)',
+            'correlation': 'correlation', 'instance': 'instance',
+            'founder': 'founder', 'version': 'version', 'intake': 'reference.intake', 'place': 'reference.place',
+            'is_resumable': "coalesce(lower(record.resumable) <> 'false', true)",
+            'process_id': 'record.process_id', 'error_code': 'record.error_code',
+            'error_description': 'coalesce(record.error_description, record.detail)',
+            'said_by': "case kind when 'action' then record.action_id else 'delivery' end", 'input_intake': 'intake',
+            'input_place': 'place',
         }) }} as event
     from asked
 

@@ -28,7 +28,7 @@ exploded as (
         matched.match_count,
         match.*
     from matched
-        lateral view inline(matched.matches) match as subscription, version, matched_group, is_stopped, is_unrouted, is_once, is_acknowledged, mode, is_missing, correlation
+        lateral view inline(matched.matches) match
 
 ),
 

@@ -63,12 +63,18 @@ final as (
         component,
         mode = 'plain' as is_simple,
         {{ box_struct('reference', {
-            'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'arrived_us': 'arrived_us', 'subscription': 'subscription', 'version': 'version',
+            'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'arrived_us': 'arrived_us', 'subscription': 'subscription',
+            'version': 'version',
             'matched_group': 'matched_group', 'instance': "case mode when 'plain' then instance else '' end",
-            'founder': "case mode when 'plain' then " ~ box_struct('founder', {'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'subscription': 'subscription'}) ~ ' end',
-            'status_code': 'case when is_stopped then 2 else 1 end', 'at_us': 'at.us', 'queue': "case when is_stopped then 'QS' when is_acknowledged then 'Q' else 'done' end",
-            'reason': "case when is_stopped then 'subscription_stopped' end", 'is_resumable': 'true', 'enqueued_us': 'case when not is_stopped then at.us end',
-            'suspended_us': 'case when is_stopped then at.us end', 'settled_us': 'case when not is_stopped and not is_acknowledged then at.us end',
+            'founder': "case mode when 'plain' then "
+                ~ box_struct('founder', {'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'subscription': 'subscription'})
+                ~ ' end',
+            'status_code': 'case when is_stopped then 2 else 1 end', 'at_us': 'at.us',
+            'queue': "case when is_stopped then 'QS' when is_acknowledged then 'Q' else 'done' end",
+            'reason': "case when is_stopped then 'subscription_stopped' end", 'is_resumable': 'true',
+            'enqueued_us': 'case when not is_stopped then at.us end',
+            'suspended_us': 'case when is_stopped then at.us end',
+            'settled_us': 'case when not is_stopped and not is_acknowledged then at.us end',
             'is_acknowledged': 'is_acknowledged', 'is_new': 'true', 'routed_with': 'match_count',
             'entered_as': "case when mode = 'ordered' and not is_stopped then " ~ entered_as('at') ~ ' end',
         }) }} as reference

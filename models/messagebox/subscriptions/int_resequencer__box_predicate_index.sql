@@ -70,7 +70,10 @@ filed as (
     select
         *,
         definition.filter as filter_text,
-        case when definition.filter is not null then 'filter' when about in {{ sql_texts([''] + found | map(attribute='text') | list) }} then nullif(about, '') end as signature
+        case
+            when definition.filter is not null then 'filter'
+            when about in {{ sql_texts([''] + found | map(attribute='text') | list) }} then nullif(about, '')
+        end as signature
     from signed
 
 ),
@@ -97,7 +100,10 @@ final as (
         key,
         struct(
             subscription, version, matched_group, is_stopped, from_place, until_place,
-            filter(read, p -> signature is null or p.ignore_case or not exists(parts, part -> part.operator = p.operator and part.property = p.property)) as rest,
+            filter(
+                read, p -> signature is null or p.ignore_case
+                or not exists(parts, part -> part.operator = p.operator and part.property = p.property)
+            ) as rest,
             earlier, definition.is_unrouted, definition.correlate, definition.once as is_once, definition.delivery = 'acknowledged' as is_acknowledged,
             case
                 when definition.is_ordered then 'ordered' when definition.kind = 'instance' then 'listen'

@@ -92,13 +92,19 @@ final as (
         aggregate(
             events, zero, (state, event) -> case
                 when event.what <> 'settings' and (state.status = 'removed' or not array_contains(
-                    case event.what when 'enlist' then array('unenlisted') when 'start' then array('stopped', 'unenlisted') when 'stop' then array('started') else array('started', 'stopped') end,
+                    case event.what
+                        when 'enlist' then array('unenlisted')
+                        when 'start' then array('stopped', 'unenlisted')
+                        when 'stop' then array('started')
+                        else array('started', 'stopped')
+                    end,
                     state.status
                 ))
                     then named_struct(
                         'status', state.status, 'wanted', state.wanted, 'version', state.version, 'terminates', state.terminates, 'begun', state.begun,
                         'answers', concat(state.answers, array({{ box_struct('answer', {
-                            'intake': 'event.intake', 'place': 'event.place', 'problem': "case state.status when 'removed' then 'unknown_subscription' else 'not_applicable' end",
+                            'intake': 'event.intake', 'place': 'event.place',
+                            'problem': "case state.status when 'removed' then 'unknown_subscription' else 'not_applicable' end",
                         }) }}))
                     )
                 else named_struct(
@@ -109,7 +115,8 @@ final as (
                         'status': status_after(), 'wanted': "case when event.what = 'settings' then event.wanted else state.wanted end",
                         'version': 'coalesce(event.version, state.version)', 'from_place': 'event.at', 'changed_by': 'event.changed_by',
                         'starts': status_after() ~ " = 'started' and state.status <> 'started'",
-                        'ends': status_after() ~ " in ('unenlisted', 'removed') and state.status not in (" ~ status_after() ~ ", 'removed') and coalesce(case when event.is_removed then state.terminates else event.terminates end, state.terminates)",
+                        'ends': status_after() ~ " in ('unenlisted', 'removed') and state.status not in (" ~ status_after()
+                            ~ ", 'removed') and coalesce(case when event.is_removed then state.terminates else event.terminates end, state.terminates)",
                     }) }})),
                     'answers', case when event.what = 'settings' then state.answers else concat(state.answers, array({{ box_struct('answer', {
                         'intake': 'event.intake', 'place': 'event.place',

@@ -27,7 +27,8 @@ passed as (
         subscription,
         version,
         {{ box_struct('founder', {
-            'intake': 'coalesce(founder_intake, intake)', 'place': 'coalesce(founder_place, place)', 'message_id': 'coalesce(founder_message_id, message_id)',
+            'intake': 'coalesce(founder_intake, intake)', 'place': 'coalesce(founder_place, place)',
+            'message_id': 'coalesce(founder_message_id, message_id)',
             'subscription': 'coalesce(founder_subscription, subscription)', 'given': 'given_instance',
         }) }} as founder,
         status_code,
@@ -42,7 +43,8 @@ passed as (
             or (disposition = 'change' and kind = 'reference' and enqueued_us is not null)
         )
         {% if settings().retain_us is not none -%}
-        and coalesce(enqueued_us, at_us) >= (select current.batch.last_clock_us from box as current where current.disposition = 'current') - {{ settings().retain_us }}
+        and coalesce(enqueued_us, at_us)
+        >= (select current.batch.last_clock_us from box as current where current.disposition = 'current') - {{ settings().retain_us }}
         {%- endif %}
 
 ),

@@ -46,7 +46,7 @@ _decode = json.JSONDecoder().raw_decode
 
 
 def json_records(chunks: Iterable[str], settings: Settings) -> Iterator[Record]:
-    """Yield each object, and each stretch of text that is none. A `null` is a tombstone, and no record."""
+    """Yield each object, and each stretch of other text. A `null` is a tombstone, and no record."""
     sys.setrecursionlimit(max(sys.getrecursionlimit(), 2 * MAX_DEPTH))
     text = _Window(iter(chunks), settings.max_record_size)
     while first := text.begin_record():

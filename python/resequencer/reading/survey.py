@@ -32,9 +32,9 @@ class State:
     size: int
     checksum: int
     count: int = 0
-    """The number of finished records that were taken in."""
+    """The number of finished records that were loaded."""
     open_records: list[int] = field(default_factory=list)
-    """The checksums of further records that were taken in although no line end followed them."""
+    """The checksums of further records that were loaded although no line end followed them."""
     waits: bool = False
     """An unfinished record follows."""
     is_read_by_sql: bool = False
@@ -66,7 +66,7 @@ class Plan:
     """Why the file cannot be read to its end."""
     is_replaced: bool = False
     is_continued: bool = False
-    """An earlier run took in a last line that its writer has continued since."""
+    """An earlier run loaded a last line that its writer has continued since."""
 
 
 def survey(file: File, settings: Settings, before: State | None = None, may_wait: bool = True) -> Plan:
@@ -151,7 +151,7 @@ class _Tally:
     has_time: bool = False
     broken: str | None = None
     known: int = 0
-    """So many records from the start were taken in by earlier runs."""
+    """The number of records that earlier runs have loaded."""
 
 
 def _tally(file: File, settings: Settings, escape: str | None, before: State | None) -> _Tally:
