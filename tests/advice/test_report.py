@@ -515,7 +515,7 @@ def gaps(**columns: Any) -> Tables:
 def test_gaps_of_which_nobody_knows_when_are_counted_all_the_same() -> None:
     never = [pd.NaT, pd.NaT]
     written = written_of(gaps(status=["open", "filled"], bucket_start=never, range_count=[3, 4]))
-    assert "When they were noticed is not known." in written
+    assert "The detection times are unknown." in written
     assert re.search(r'orders</td><td>filled</td><td class="number">4</td><td class="number">5<', written)
     sometimes = written_of(gaps(status=["open", "filled"], bucket_start=[pd.NaT, BEGIN], range_count=[3, 4]))
     assert "The detection time of 3 more is unknown." in sometimes
@@ -871,7 +871,7 @@ def test_gaps_without_a_time_leave_the_warehouse(detected: list[None]) -> None:
     )
     tables = report_tables.read({"resequencer__missing_ranges": "ranges"}, Warehouse(ranges=ranges))
     written = written_of(tables)
-    assert ("When they were noticed is not known." if detected else "Nothing is missing.") in written
+    assert ("The detection times are unknown." if detected else "Nothing is missing.") in written
 
 
 @pytest.mark.parametrize(

@@ -157,10 +157,11 @@ def _advised(
     wanted = aim(row["target_late_rate"], settings)
     landed_late = int(row["landed_late_count"])
     if landed_late:
+        their, them = ("its", "it") if landed_late == 1 else ("their", "them")
         parts = (
-            f"{several(landed_late, 'message')} landed after a run's clock had passed their arrival time, "
-            "as in a backfill. Their lateness reflects how files were loaded, so the advice and the curves "
-            "leave them out."
+            f"{several(landed_late, 'message')} landed after a run's clock had passed {their} arrival time, "
+            f"as in a backfill. {their.capitalize()} lateness reflects how files were loaded, so the advice "
+            f"and the curves leave {them} out."
         )
     if pd.isna(row["advised_ms"]):
         why = (

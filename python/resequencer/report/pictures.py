@@ -299,7 +299,7 @@ def trade_off(
         now: the current bake time.
         advised: the advised bake time.
         target: share of messages that may be late.
-        ruleset: whose curve it is.
+        ruleset: the name of the ruleset.
     """
     curve = curve.loc[curve["bake_time_ms"] > 0, ["bake_time_ms", "late_rate", "mean_wait_ms"]].astype(float)
     if not len(curve):
@@ -380,7 +380,7 @@ def lateness(beyond: pd.Series, ruleset: str) -> Picture:
 
     Args:
         beyond: the shares, all above 0, by lateness in milliseconds, ascending from above 0.
-        ruleset: whose messages they are.
+        ruleset: the name of the ruleset.
     """
     first, last = float(beyond.index[0]), float(beyond.index[-1])
     ticks = _around(first, last)
@@ -422,7 +422,7 @@ def backtest(tested: pd.DataFrame, now_ms: float | None, ruleset: str) -> Pictur
             `late_rate`,
             `lower_late_rate`, `upper_late_rate`, `target_late_rate`, `is_covered`.
         now_ms: the bake time that is set, or None.
-        ruleset: whose slices they are.
+        ruleset: the name of the ruleset.
     """
     covered = tested["is_covered"].astype(bool)
     outside = int((~covered).sum())

@@ -252,7 +252,7 @@ class Tables:
     batch: pd.DataFrame | None
     """The newest batch, in one row: `number`, `clock`."""
     runs: pd.DataFrame | None
-    """Batches: `number`, `settled_count`; `ended_at` and `seconds`, null where that is not known any more."""
+    """Batches: `number`, `settled_count`; `ended_at` and `seconds`, which are null if no longer known."""
     missing_ranges: pd.DataFrame | None
     """Missing ranges counted: `ruleset`, `status`, `bucket_start`, `range_count`, `missing_count`."""
     completeness: pd.DataFrame | None

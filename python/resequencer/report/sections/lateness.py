@@ -25,9 +25,7 @@ def lateness_section(lateness: pd.DataFrame | None, ruleset: str, origin: Origin
     beyond = by_lateness[::-1].cumsum()[::-1] / total
     beyond = beyond[(beyond.index > 0) & (beyond > 0)]
     if not len(beyond):
-        return Exhibit(
-            heading, note=f"None of {several(int(total), 'message')} arrived after a higher number."
-        )
+        return Exhibit(heading, note=f"No message arrived after a higher number ({int(total):,} checked).")
     said = (
         f"{percent(beyond.iloc[0])} of {several(int(total), 'message')} arrived after a higher number of "
         f"their sequence. The longest lateness was {duration(beyond.index[-1])}."

@@ -28,7 +28,7 @@ def runs_section(runs: pd.DataFrame | None, origin: Origin) -> Exhibit:
             "(resequencer__keep_versions)."
         )
     elif unknown:
-        texts.append("How long they took is not known.")
+        texts.append("The run times are unknown.")
     columns: list[Column] = [
         ("number", "batch", count),
         ("ended_at", "ended", None),

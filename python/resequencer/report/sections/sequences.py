@@ -1,4 +1,4 @@
-"""What the sequences lack: their gaps and their completeness."""
+"""The gaps and the completeness of sequences."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def gaps_section(missing: pd.DataFrame | None, bucket: timedelta, origin: Origin
     )
     dated = missing.dropna(subset=["bucket_start"])
     if not len(dated):
-        return Exhibit(heading, texts, note="When they were noticed is not known.", tables=[of_ruleset])
+        return Exhibit(heading, texts, note="The detection times are unknown.", tables=[of_ruleset])
     if undated := float(missing["range_count"].sum() - dated["range_count"].sum()):
         texts.append(f"The detection time of {undated:,.0f} more is unknown.")
     counted = dated.pivot_table(
