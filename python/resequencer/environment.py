@@ -128,7 +128,7 @@ def java_command() -> str | None:
 
 
 def major_version(version_text: str) -> int | None:
-    """Return the major version in what `java -version` prints, e.g. 17 or (for 1.8) 8; None if unreadable."""
+    """Return the major version in the output of `java -version` (8 for 1.8), or None if it is unreadable."""
     match = re.search(r'version "(\d+)(?:\.(\d+))?', version_text)
     if match is None:
         return None
@@ -154,7 +154,7 @@ def java_problem() -> str | None:
 def ensure_java() -> str:
     """Return a line that names the Java in use. Install Java with apt if it is missing and apt can be used.
 
-    Raises EnvironmentProblemError where no suitable Java is found and none can be installed.
+    Raises EnvironmentProblemError if no suitable Java is found and none can be installed.
     """
     problem = java_problem()
     for version in JAVA_VERSIONS:
@@ -174,7 +174,7 @@ def ensure_java() -> str:
 
 
 def browser_command() -> str | None:
-    """Return the browser for the documentation tests, or None where there is none."""
+    """Return the browser for the documentation tests, or None if there is none."""
     chosen = os.environ.get(BROWSER_VARIABLE)
     if chosen:
         return shutil.which(chosen)
@@ -184,7 +184,7 @@ def browser_command() -> str | None:
 def ensure_browser() -> str:
     """Return a line that names the browser in use. Install Chromium if none is found and apt can be used.
 
-    Raises EnvironmentProblemError where no browser is found and none can be installed.
+    Raises EnvironmentProblemError if no browser is found and none can be installed.
     """
     if browser_command() is None and not os.environ.get(BROWSER_VARIABLE) and can_install_packages():
         install_package("chromium")
@@ -218,7 +218,7 @@ def install_package(name: str) -> bool:
 def jar_directory() -> Path:
     """Return the directory of this environment's pyspark from which Spark loads its libraries.
 
-    Raises EnvironmentProblemError where pyspark is not installed.
+    Raises EnvironmentProblemError if pyspark is not installed.
     """
     spec = find_spec("pyspark")
     if spec is None or spec.origin is None:

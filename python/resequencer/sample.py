@@ -101,7 +101,7 @@ STREAMS = (
 )
 
 CLASSIC = (3, 5, 1, 2, 4, 8, 9, 11, 23)
-"""The textbook example: 1 to 5 can leave in order; 8, 9, 11 and 23 wait for what is missing."""
+"""The textbook example: 1 to 5 are released in order, and 8, 9, 11 and 23 wait for missing numbers."""
 
 
 def generate() -> list[Arrival]:
@@ -286,7 +286,7 @@ def landing_files(arrivals: Sequence[Arrival]) -> dict[str, bytes]:
 
 
 def compressed(content: bytes) -> bytes:
-    """Return it gzipped, without name and time of compression, so that equal contents give equal files."""
+    """Compress with gzip, without a file name or a timestamp, so that equal contents give equal files."""
     target = io.BytesIO()
     with gzip.GzipFile(filename="", mode="wb", fileobj=target, compresslevel=9, mtime=0) as stream:
         stream.write(content)

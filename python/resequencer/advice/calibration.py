@@ -93,17 +93,17 @@ def summary(name: str, slice_hours: float, backtested: pd.DataFrame) -> dict[str
     """Summarise a backtest.
 
     Args:
-        name: of the arrivals.
+        name: the name of the arrivals.
         slice_hours: length of a slice.
         backtested: rows of `backtest`, with one target, possibly of several histories.
 
     Returns:
-        `arrivals` and `slice_hours` as given, `target_late_rate`, `slice_count` (slices with enough before
-        them), `advised_count` (those for which a bake time was advised), `tail_count` (those of them
-        advised by a fitted tail); of the advised ones `coverage` (share whose late rate was in the interval),
+        `arrivals` and `slice_hours` as given, `target_late_rate`, `slice_count` (slices with enough
+        predecessors), `advised_count` (those for which a bake time was advised), `tail_count` (those advised
+        by a fitted tail). The advised slices give `coverage` (share whose late rate was in the interval),
         `above_share` (share whose late rate was above it), `mean_predicted` and `mean_late_rate` (predicted
-        late rate, and what happened), `mean_width` (of the interval); then what `calibrate` adds: `met_share`
-        (share of the advised bake times that meet the target in the long run) and `drift_share` (share of the
+        and actual late rate), `mean_width` (of the interval). `calibrate` adds `met_share` (share
+        of the advised bake times that meet the target in the long run) and `drift_share` (share of the
         histories that are flagged as drifting).
     """
     advised = backtested[backtested["advised_ms"].notna()]

@@ -89,15 +89,15 @@ def generate(kind: str, traffic: Traffic, seed: int) -> pd.DataFrame:
 
     Args:
         kind: a name in KINDS.
-        traffic: what is sent.
-        seed: of numpy's default random generator.
+        traffic: the messages to send.
+        seed: the seed of numpy's default random generator.
 
     Returns:
         One row per message, in order of arrival: `sequence_id`, `sequence_number`, `sent_ms`, `arrived_ms`
         (milliseconds from the beginning) and `lateness_ms`.
 
     Raises:
-        ValueError: where the kind is unknown.
+        ValueError: the kind is unknown.
     """
     if kind not in KINDS:
         raise ValueError(f"Unknown kind of arrivals {kind!r}. Use one of: {', '.join(KINDS)}")
@@ -105,7 +105,7 @@ def generate(kind: str, traffic: Traffic, seed: int) -> pd.DataFrame:
     count = chance.poisson(traffic.messages_per_hour * traffic.duration_ms / HOUR_MS)
     sent_ms = chance.uniform(0, traffic.duration_ms, count)
     if kind == "daily_cycle":
-        # Thinned to between 0.2 and 1 of the rate, then made up to the number asked for.
+        # Thin the messages to between 0.2 and 1 of the rate, then top them up to the requested number.
         sent_ms = chance.uniform(0, traffic.duration_ms, 3 * count)
         keeps = chance.random(3 * count) < 0.6 - 0.4 * np.cos(2 * np.pi * sent_ms / DAY_MS)
         sent_ms = sent_ms[keeps][:count]

@@ -24,7 +24,7 @@ def lateness_ms(arrivals: pd.DataFrame) -> pd.Series:
     with lateness >= T.
 
     Args:
-        arrivals: one row per message that took part in the ordering (no repeats): `sequence_id`,
+        arrivals: one row per message that took part in the ordering (no duplicates): `sequence_id`,
             `sequence_number` and `arrived_ms` (effective arrival, in milliseconds from any moment).
 
     Returns:

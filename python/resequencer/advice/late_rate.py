@@ -127,7 +127,7 @@ def next_slice(
         late: late messages of each past slice at that bake time.
         messages: messages of each past slice. The size of the next slice is drawn from these.
         weights: the weight of each past slice.
-        seed: of the random generator.
+        seed: the random seed.
 
     Returns:
         Two rows of draws. The first comes from a model in which slices vary around the long-run rate by a

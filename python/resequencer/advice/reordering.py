@@ -57,7 +57,7 @@ def reorderings(sequence: Integers, number: Integers, arrival_us: Integers, rank
 
     Args:
         sequence: which sequence each belongs to.
-        number: its number; the first to arrive of each counts.
+        number: its number. Only the first copy of a number counts.
         arrival_us: when it arrived, in microseconds.
         rank: its place in the order of arrival.
     """
@@ -108,12 +108,12 @@ def by_sequence(judged: Reordering, arrival_us: Integers) -> pd.DataFrame:
         arrival_us: as given to `reorderings`.
 
     Returns:
-        One row per sequence: `sequence`; `message_count` (repeats left out) and of them `reordered_count`; of
-        those `max_extent` and `mean_extent` (places), `max_late_time_ms` and `mean_late_time_ms`,
-        `max_n_reordering` (messages); `gap_count`, `mean_gap` (places) and `mean_gap_time_ms` from one
-        reordering discontinuity to the next (4.5); of the runs in order that a reordered one ends
-        `mean_free_run` (messages) and `free_run_variation` (1: all are equally long; 4.6). Null where there
-        is nothing to say.
+        One row per sequence: `sequence`; `message_count` (without duplicates) and `reordered_count`.
+        Reordered messages give `max_extent` and `mean_extent` (places), `max_late_time_ms` and
+        `mean_late_time_ms`, `max_n_reordering` (messages); `gap_count`, `mean_gap` (places) and
+        `mean_gap_time_ms` from one reordering discontinuity to the next (4.5). In-order runs that end at a
+        reordered message give `mean_free_run` (messages) and `free_run_variation` (1: all are equally long;
+        4.6). Undefined metrics are null.
     """
     place = np.arange(len(judged.given))
     start = np.flatnonzero(np.append(True, judged.sequence[1:] != judged.sequence[:-1])[: len(place)])

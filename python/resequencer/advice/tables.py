@@ -57,7 +57,7 @@ def bake_time_tables(
     Args:
         lateness: one row per ruleset, slice of time and lateness: `ruleset` and the columns that
             LatenessHistory.from_frame reads. A few hundred slices are enough; at least 8 are needed.
-            `slice_us` (how long a slice is), where it is there, is passed on in milliseconds.
+            The optional slice length `slice_us` is returned in milliseconds.
         curve: the trade-off curves: one row per ruleset and bake time: `ruleset`, `bake_time_ms`,
             `mean_wait_ms` and `max_buffered`. May be empty: then waits and buffers are null, and nothing is
             advised by cost.

@@ -72,7 +72,7 @@ def fit_tail(history: LatenessHistory, weights: Floats, draws: int, seed: int) -
         history: the slices.
         weights: the weight of each slice.
         draws: resampled histories.
-        seed: of the random generator.
+        seed: the random seed.
 
     Returns:
         The tail, or None if it has too few messages or all are about equally late.

@@ -120,8 +120,8 @@ def measured_cells(
         pressure_levels: each period counts for the nearest level by ratio, if that is within LEVEL_TOLERANCE.
 
     Returns:
-        One row per number of consumers and level that were met: `consumer_replicas`, `pressure_level`,
-        `arrival_rate`, `processing_rate`, `exception_rate` and `utilisation`, means over the stretches.
+        One row per number of consumers and level that occurred: `consumer_replicas`, `pressure_level`,
+        `arrival_rate`, `processing_rate`, `exception_rate` and `utilisation`, averaged over the periods.
     """
     whole = stretches[stretches["is_whole"] & (stretches["messages"] > 0)]
     levels = np.array(sorted(pressure_levels), dtype=np.float64)
@@ -220,7 +220,7 @@ def simulate(load: Load, replicas: int, messages: int = 4000, seed: int = 0) -> 
         load: the workload.
         replicas: consumers, from 1.
         messages: messages to simulate.
-        seed: of the random generator.
+        seed: the random seed.
     """
     run = _Simulation(load, replicas, messages, seed)
     return Throughput(
@@ -248,18 +248,17 @@ def baseline(
         load: the present load.
         replicas: numbers of consumers.
         pressure_levels: loads, as multiples of the present one.
-        measured: what was measured, in any of the columns; a row replaces the simulated one of the same
+        measured: measurements of any of the columns. A row replaces the simulated one of the same
             `consumer_replicas` and `pressure_level`, or is added.
         messages: messages to simulate for each.
-        seed: of the random generator.
+        seed: the random seed.
 
     Returns:
         One row per number of consumers and pressure level: `consumer_replicas`, `pressure_level` (load, as a
-        multiple of the present one), `arrival_rate` and `processing_rate` (messages that came, and that were
-        delivered, per second), `exception_rate` (share of messages given up, 0 to 1),
-        `utilisation` (share of the consumers' time that was busy, 0 to 1), `mean_wait_ms` and `p95_wait_ms`
-        (from release to the first attempt, in milliseconds), `max_backlog` (messages) and `basis`
-        (`measured`, `simulated`).
+        multiple of the present one), `arrival_rate` and `processing_rate` (messages received and delivered
+        per second), `exception_rate` (share of messages given up, 0 to 1), `utilisation` (share of the
+        consumers' time that was busy, 0 to 1), `mean_wait_ms` and `p95_wait_ms` (from release to the first
+        attempt, in milliseconds), `max_backlog` (messages) and `basis` (`measured`, `simulated`).
     """
     rows = [
         {"consumer_replicas": count, "pressure_level": level, "basis": "simulated"}
@@ -317,7 +316,7 @@ def needed_replicas(load: Load, policy: ScalingPolicy, messages: int = 4000, see
         load: the workload.
         policy: the wait target and the bounds of the search.
         messages: messages to simulate for each number tried.
-        seed: of the random generator: the same for all, so that more consumers are never worse by chance.
+        seed: the random seed. All tries share it, so more consumers are never worse by chance.
     """
     # Fewer consumers cannot keep up: their wait grows with the length of the simulation.
     low = max(policy.lowest, int(load.busy_consumers) + 1)
@@ -344,7 +343,7 @@ def meets_wait(load: Load, replicas: int, policy: ScalingPolicy, messages: int =
         replicas: consumers.
         policy: the wait target.
         messages: messages to simulate.
-        seed: of the random generator.
+        seed: the random seed.
     """
     keeps_up = replicas > load.busy_consumers
     return keeps_up and simulate(load, replicas, messages, seed).p95_wait_ms <= policy.p95_wait_ms
@@ -357,7 +356,7 @@ def next_replicas(
 
     Args:
         policy: bounds and hysteresis.
-        before: what the check before decided.
+        before: the result of the previous check.
         needed_now: needed_replicas of the present load.
         needed_with_headroom: needed_replicas of the present load times 1 + `headroom`.
     """

@@ -390,7 +390,7 @@ class Counter:
         Args:
             sequence: as given to Arrivals, counted from 0.
             arrival_us: likewise.
-            ruleset: of each message.
+            ruleset: the ruleset of each message.
         """
         self.arrival_us, self.ruleset = arrival_us, ruleset
         sequences = int(sequence.max(initial=0)) + 1

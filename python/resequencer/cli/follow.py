@@ -1,9 +1,8 @@
 """Continuous mode: start a `dbt run` whenever data arrives or a timer expires.
 
-The project is parsed once, and Spark is started once.
-The macro `what_is_new` polls the inputs without reading
-any file. Ctrl-C and SIGTERM stop the process. After an error it retries with backoff. After a kill, start it
-again: the first run completes the remaining work.
+The project is parsed once, and Spark is started once. The macro `what_is_new` polls the inputs without
+reading any file. Ctrl-C and SIGTERM stop the process. After an error it retries with backoff. After a kill,
+start it again: the first run completes the remaining work.
 """
 
 from __future__ import annotations

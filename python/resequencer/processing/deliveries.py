@@ -123,7 +123,7 @@ class Relation:
         """Appends rows, in one commit.
 
         Raises:
-            ProcessorError: the table is not there, or lacks a column.
+            ProcessorError: the table does not exist, or lacks a column.
         """
         there = {field.name: field.dataType for field in self._table(spark).schema.fields}
         rows = spark.createDataFrame([asdict(delivery) for delivery in deliveries], _TYPES)
@@ -134,7 +134,7 @@ class Relation:
         """Read the outcomes from the table.
 
         Raises:
-            ProcessorError: the table is not there, or lacks a column.
+            ProcessorError: the table does not exist, or lacks a column.
         """
         # This filter lets Delta skip older files.
         is_recent = sf.lit(True) if since is None else sf.col("at").cast("timestamp") >= sf.lit(since - _SKEW)

@@ -45,7 +45,7 @@ class Field:
 
     @cached_property
     def numbers(self) -> dict[int, int]:
-        """The whole numbers by place, or nothing unless most values are."""
+        """The whole numbers by place, or nothing if most values are not whole numbers."""
         parsed = {text: whole_number(text) for text in set(self.values.values())}
         found = {place: one for place, text in self.values.items() if (one := parsed[text]) is not None}
         return found if len(found) >= MOST * len(self.values) else {}
@@ -59,7 +59,7 @@ class Field:
 
 
 def fields_of(records: Sequence[dict[str, Any]]) -> list[Field]:
-    """Return the fields. Spellings that a run takes for one name are one field."""
+    """Return the fields. Spellings that a run treats as one name are one field."""
     fields: dict[tuple[str, ...], Field] = {}
     spelled: dict[tuple[str, ...], Field] = {}
     for place, record in enumerate(records):

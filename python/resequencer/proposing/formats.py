@@ -1,4 +1,4 @@
-"""Tells the format of files by their content."""
+"""Detects the format of files from their content."""
 
 from __future__ import annotations
 

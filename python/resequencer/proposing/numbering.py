@@ -102,7 +102,7 @@ def _measured(sequence: Field | None, number: Field) -> Numbering:
 
 
 def _fits(pair: Numbering) -> bool:
-    """Telling names excuse gaps, of which a sample of a large, shuffled file is full."""
+    """Gaps are tolerated if the names fit. A sample of a large, shuffled file has many gaps."""
     if pair.names < 2:
         return pair.unique >= MOST and pair.dense >= 0.8
     return (pair.unique >= MOST and pair.dense >= 0.3) or (pair.unique >= 0.95 and pair.dense > 0)

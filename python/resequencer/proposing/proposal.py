@@ -28,7 +28,7 @@ def propose(
     """Return settings for a folder or file. An empty `sequence` or `arrived_at` means that there is none.
 
     Raises:
-        ProposalError: the files cannot be read, or a field is wrong or cannot be told.
+        ProposalError: the files cannot be read, or a field is wrong or cannot be identified.
     """
     try:
         proposal, sample = _sampled(_absolute(path.expanduser()), format)

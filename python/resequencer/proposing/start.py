@@ -8,7 +8,7 @@ from typing import Any
 
 START_AFTER = "1m"
 _NEAR = 10
-"""A sequence that begins up to here may only lack its first messages."""
+"""A sequence that begins at or below this number may just lack its first messages."""
 
 
 def start_of(starts: Sequence[int], is_whole: bool) -> tuple[dict[str, Any], str]:

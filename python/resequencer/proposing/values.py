@@ -25,12 +25,12 @@ _YEAR_2000, _YEAR_2100 = 946_684_800, 4_102_444_800
 
 
 def number_of(text: str) -> Decimal | None:
-    """Return the number that a text is."""
+    """Parse a text as a number."""
     return Decimal(text) if _NUMBER.fullmatch(text) else None
 
 
 def whole_number(text: str) -> int | None:
-    """Return the whole number of 64 bits that a text is."""
+    """Parse a text as a 64-bit integer."""
     number = number_of(text)
     return int(number) if number is not None and abs(number) < 2**63 and number == int(number) else None
 

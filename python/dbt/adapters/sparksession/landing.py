@@ -1,4 +1,4 @@
-"""Gives the macros that take in files the Python readers (`resequencer.reading`)."""
+"""Gives the macros that ingest files the Python readers (`resequencer.reading`)."""
 
 import json
 import os
@@ -15,7 +15,7 @@ Listed = Sequence[Mapping[str, Any]]
 def survey(
     parameters: Mapping[str, str], reader: Mapping[str, Any], files: Listed, contents: str | None
 ) -> dict[str, dict[str, Any]]:
-    """The plan of each file that the storage hands out, by its path."""
+    """The plan of each file that the storage returns, by its path."""
     # A run without new files need not import pyarrow.
     from resequencer.reading.on_spark import plans_of
 

@@ -132,7 +132,7 @@ def lake_home(parameters: Mapping[str, str]) -> Path | None:
 
 
 def served_by(parameters: Mapping[str, str]) -> dict[str, str]:
-    """The further parameters that lead an embedded target to its lake's server. Empty if none runs."""
+    """The extra parameters that connect an embedded target to its lake's server. Empty if none runs."""
     home = lake_home(parameters)
     server = running_server(home) if home and "spark.remote" not in parameters else None
     return {"spark.remote": server.authorize(), SERVED: "true"} if server else {}
@@ -283,7 +283,7 @@ def forget(names: list[str]) -> None:
 
 
 def cancel_statements() -> None:
-    """Cancels what the session is doing at this moment, in all threads."""
+    """Cancels the session's running jobs, in all threads."""
     if _session is None:
         return
     # Signals often go to a whole process group. If the JVM got one too, it and its work are already gone.
@@ -364,7 +364,7 @@ def _check_can_start(parameters: Mapping[str, str]) -> None:
 
 
 def _clear_scratch(parameters: Mapping[str, str]) -> None:
-    """Removes what killed runs left in the lake's own scratch folder, beside its metastore."""
+    """Removes the files that killed runs left in the lake's own scratch folder, beside its metastore."""
     scratch = Path(parameters.get("spark.local.dir", "/")).absolute()
     is_ours = scratch.parent == lake_home(parameters)
     if is_ours and "spark.remote" not in parameters and SparkContext._active_spark_context is None:

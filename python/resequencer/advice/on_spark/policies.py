@@ -50,14 +50,13 @@ def figures(
             ordering. Cannot be combined with `from_us`.
 
     Returns:
-        One row per policy and ruleset: `policy`, `ruleset`, `sequence_class` (null; with classes, one more
-        row for each of them: none is the empty text); `message_count`, and of them `released_count`,
-        `late_count`, `duplicate_count`, `bypassed_count` (for other reasons), `failed_count` and
-        `pending_count`; of the released ones, in milliseconds, `total_wait_ms`, `mean_wait_ms`, `p95_wait_ms`
-        and `p99_wait_ms` (release - effective arrival, which lateness counts from, too); `mean_buffered` and
-        `max_buffered` (messages held at once, from the first arrival until nothing more is held, or the
-        clock); of the sequences, from first arrival to last release, `mean_completed_ms` and
-        `p95_completed_ms`.
+        One row per policy and ruleset: `policy`, `ruleset`, `sequence_class` (null; each class adds a row,
+        with '' for no class). `message_count` is split into `released_count`, `late_count`,
+        `duplicate_count`, `bypassed_count` (for other reasons), `failed_count` and `pending_count`. Released
+        messages give `total_wait_ms`, `mean_wait_ms`, `p95_wait_ms` and `p99_wait_ms` (release minus
+        effective arrival). The buffer gives `mean_buffered` and `max_buffered` (messages held at once, from
+        the first arrival until nothing more is held, or the clock). The time from a sequence's first arrival
+        to its last release gives `mean_completed_ms` and `p95_completed_ms`.
     """
     session = ledger.sparkSession
     class_of = sf.lit("") if sequence_class is None else tried_class(sequence_class)

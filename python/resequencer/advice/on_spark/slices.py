@@ -27,7 +27,7 @@ def longest_slice(
         by: grouping columns. Each group gets its own length.
 
     Returns:
-        The columns of `by`, and `slice_us`; no rows where there are no moments.
+        The columns of `by`, and `slice_us`. The result is empty if `moments` is empty.
     """
     shortest = lengths_us[0]
     # Reduce the rows to the distinct shortest slices first, which are few.

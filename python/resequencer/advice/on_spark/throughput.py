@@ -125,8 +125,8 @@ def rates_by_stretch(counted: pd.DataFrame, every_us: int, clock_us: int | None)
     """Compute the release rates of periods, up to the newest complete one with a release.
 
     Args:
-        counted: `released` (messages) and `sequence_count`, by number of the stretch since 1970, ascending.
-        every_us: how long a stretch is, in microseconds.
+        counted: `released` (messages) and `sequence_count`, by period number since 1970, ascending.
+        every_us: the length of a period in microseconds.
         clock_us: the current time in microseconds since 1970. None treats all periods as complete.
 
     Returns:
