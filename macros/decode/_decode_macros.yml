@@ -95,7 +95,7 @@ macros:
         description: "The fields of a raw record and their Spark types."
   - name: addressed_type
     docs: {show: false}
-    description: A type cut down to the given paths. Of names that differ only in case, one is kept.
+    description: A type reduced to the given paths. If names differ only in case, one is kept.
     arguments:
       - name: type
         type: string
@@ -638,7 +638,7 @@ macros:
     arguments:
       - name: parts
         type: string
-        description: "Column with what parts_from_text gives."
+        description: Column with the result of parts_from_text.
   - name: unmarked
     docs: {show: false}
     description: SQL for a text of exact_record without its marks.

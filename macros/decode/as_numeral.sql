@@ -7,7 +7,7 @@
     {%- set parts = "'^\\\\s*([+-]?)([0-9]*+)[.]?([0-9]*+)(?:[eE]([+-]?[0-9]+))?\\\\s*$'" -%}
     case
         when {{ expression }} rlike '^\\s*[+-]?([0-9]+([.][0-9]*)?|[.][0-9]+)([eE][+-]?[0-9]{1,4})?\\s*$' then element_at(transform(transform(
-            -- Its digits, and how many of them stand before the point.
+            -- Extracts the digits, and counts those before the decimal point.
             array(struct(
                 regexp_extract({{ expression }}, {{ parts }}, 1) = '-' as is_negative,
                 concat(regexp_extract({{ expression }}, {{ parts }}, 2), rtrim('0', regexp_extract({{ expression }}, {{ parts }}, 3))) as digits,

@@ -31,7 +31,7 @@
         " -]+(\\\\d\\\\d?):?(\\\\d\\\\d?)?:?(\\\\d\\\\d?)?(?:[.,](\\\\d+))?)? *(\\\\S*)\\\\s*$'" -%}
         {%- set found = parts_of(expression, parts, ['year', 'month', 'day', 'hour', 'minute', 'second', 'fraction', 'zone']) -%}
         case
-            -- As most write it, there is nothing to rewrite.
+            -- The most common formats need no rewriting.
             when {{ expression }} rlike '^{{ in_range }}{{ usual }}(Z|[+-][0-9]{2}:[0-9]{2})$' then try_cast({{ expression }} as timestamp)
             when {{ expression }} rlike '^{{ in_range }}{{ usual }}$' then try_cast(concat({{ expression }}, 'Z') as timestamp)
             when {{ expression }} rlike '(?i)^\\s*+{{ in_range }}{{ refused }}(?:{{ forms | join('|') }})\\s*$'

@@ -1,5 +1,5 @@
 {% macro field_of(map, name) -%}
-    {#- Looks up a field in a map: by exact name, or else the only name that differs in case. Of duplicate names, the last one wins. -#}
+    {#- Looks up a field in a map: by exact name, or else the only name that differs in case. The last duplicate wins. -#}
     transform(
         array(filter(map_entries({{ map }}), _field -> lower(_field.key) = lower({{ name }}))),
         _alike -> case

@@ -1,8 +1,8 @@
 {% macro when_time_is_written_out(text) -%}
     {#-
-        The arm of a `case` that reads times as people and programs write them: with slashes, month names, AM and PM, or a note behind the
+        The arm of a `case` that reads times as people and programs write them: with slashes, month names, AM and PM, or a note after the
         zone. Each step rewrites the text towards ISO 8601. A step looks a month or an hour up in a table that is appended to the text
-        behind a #. A wrong day of the week makes the time null.
+        after a #. A wrong day of the week makes the time null.
     -#}
     {%- set month = '(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(?:uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?[.]?' -%}
     {%- set day = '(\\d\\d?)(?:st|nd|rd|th|[.])?' -%}

@@ -9,7 +9,7 @@
         case
             when _n % 2 = 0 then _p
             when _n + 1 = size(_ps) then _e || _p
-            {#- In the order in which the header has them. #}
+            {#- The separators are in the same order as in the header. #}
             when _p rlike '^[FSRETP]\\z' then substr(_s, instr('FSRETP', _p), 1)
             when _p rlike '^X(?:[0-9A-Fa-f]{2})+$'
                 then coalesce(try_validate_utf8(string(unhex(substr(_p, 2)))), decode(unhex(substr(_p, 2)), 'ISO-8859-1'))

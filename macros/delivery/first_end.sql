@@ -4,7 +4,7 @@
         Reads the columns opened_at, next_opened_at, completed_at, ends_at, endings, silences, holds, failure and by_the_clock.
     -#}
     array_min(concat(
-        -- What leaves in part leaves with the end, and comes before all else at that moment.
+        -- A partial release happens at the end of the epoch, before all other events of that moment.
         case
             when ends_at <= by_the_clock and coalesce(ends_at <= next_opened_at, true) and coalesce(ends_at <= completed_at, true)
                 then array(struct(ends_at as moment, 9223372036854775807 as release_position, 'expiration' as ended_by))

@@ -6,7 +6,7 @@
     select
         clock_us,
         {% if has_subscriptions() -%}
-        -- The MessageBox numbers what was late from 2 on (macro entered_as).
+        -- The MessageBox numbers late events from 2 upwards (macro entered_as).
         2L as from_ingest
         {%- elif settings().arrivals_relation is none -%}
         min(coalesce(shiftright(arrivals_from, 24) + 1, 0)) as from_ingest

@@ -12,7 +12,7 @@
     {%- set line = 'partition by ruleset, sequence_id, epoch' -%}
     select
         *,
-        -- The request itself, and what is new behind it.
+        -- Lists the request itself, and the new chunks after it.
         explode(concat(
             case when kind = 'request' then array(cast(null as struct<range_start: bigint, range_end: bigint>)) else array() end,
             case
@@ -48,7 +48,7 @@
                         when kind = 'request' then try_add(range_end, step)
                         when status = 'open' then range_start
                     end as part_start,
-                    -- Without a range at or before it nothing is missing here; `least` would pass over that null.
+                    -- No number is missing if no range starts at or before this row. `least` would ignore that null.
                     case when open_end is not null then least(open_end, window_end, try_subtract(next_request, step)) end as part_end
                 from standing
                 where kind <> 'sequence'

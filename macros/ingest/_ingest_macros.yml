@@ -311,7 +311,7 @@ macros:
         description: "A landing place, as _landing_setting returns it."
       - name: place
         type: dict[string, any]
-        description: "What landing_place returns for it."
+        description: The result of landing_place.
   - name: listing_rows
     docs: {show: false}
     description: The rows of a query over landing_listing, or none if the place has been emptied. Stops the run if it cannot be listed.
@@ -321,7 +321,7 @@ macros:
         description: "A landing place, as _landing_setting returns it."
       - name: place
         type: dict[string, any]
-        description: "What landing_place returns for it."
+        description: The result of landing_place.
       - name: query
         type: string
         description: "The query."
@@ -358,7 +358,7 @@ macros:
         description: "A landing place, as _landing_setting returns it."
       - name: place
         type: dict[string, any]
-        description: "What landing_place returns for it."
+        description: The result of landing_place.
   - name: _with_partition_fields
     docs: {show: false}
     description: "A query of Parquet records, with a text field for each partition folder of their file."
@@ -526,7 +526,7 @@ macros:
         description: Whether an object or list takes precedence over other types. The default is false.
   - name: merge_types
     docs: {show: false}
-    description: "The narrowest Spark type that holds values of two types. Where only text holds both, it is string."
+    description: The narrowest Spark type that holds values of two types. If only text holds both, it is string.
     arguments:
       - name: first
         type: string
@@ -671,7 +671,7 @@ macros:
     description: SQL for a number that grows along a text file.
   - name: query_or_none
     docs: {show: false}
-    description: The rows of a query, or none if it fails. dbt cannot catch the error of a statement, a SQL script can.
+    description: The rows of a query, or none if it fails. dbt cannot catch the error of a statement, but a SQL script can.
     arguments:
       - name: query
         type: string
@@ -698,7 +698,7 @@ macros:
         description: "Files, as new_landing_files returns them."
   - name: recorded_finds
     docs: {show: false}
-    description: "The rows of an existing table that former batches have found late, as a query: intake, fingerprint, number of the batch."
+    description: "The rows of an existing table that earlier batches have found late, as a query: intake, fingerprint, number of the batch."
     arguments:
       - name: batch
         type: dict[string, any]
@@ -815,7 +815,7 @@ macros:
         description: "Its type, as described_columns has it."
       - name: numbers
         type: list[string]
-        description: "Those of its `times` that are read as numbers."
+        description: The subset of `times` that is read as numbers.
   - name: committed_ingest
     docs: {show: false}
     description: >
@@ -865,10 +865,10 @@ macros:
     arguments:
       - name: position
         type: integer
-        description: "The other one."
+        description: The position to start from.
       - name: by
         type: integer
-        description: "How far, in positions."
+        description: The distance in positions.
   - name: warn_of_missed_rows
     docs: {show: false}
     description: Warns of table rows that appeared too far below the highest cursor of their partition.
@@ -929,7 +929,7 @@ macros:
         description: "All fields and their Spark types."
       - name: known
         type: dict[string, string]
-        description: "Those that former runs have seen."
+        description: The fields that earlier runs have seen.
   - name: intakes_of
     docs: {show: false}
     description: >
@@ -961,7 +961,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: files
         type: list[dict[string, any]]
-        description: "The files, as new_landing_files returns them, with what with_plans adds."
+        description: The files, as new_landing_files returns them, plus the fields from with_plans.
       - name: skips_faulty
         type: bool
         description: "Leave out a file that cannot be fetched."
@@ -990,7 +990,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: files
         type: list[dict[string, any]]
-        description: "The files, as new_landing_files returns them, with what with_plans adds."
+        description: The files, as new_landing_files returns them, plus the fields from with_plans.
   - name: csv_lines
     docs: {show: false}
     description: "The lines of CSV files that are neither empty rows nor comments, as text_lines has them."
@@ -1000,7 +1000,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: files
         type: list[dict[string, any]]
-        description: "The files, as new_landing_files returns them, with what with_plans adds."
+        description: The files, as new_landing_files returns them, plus the fields from with_plans.
   - name: csv_names
     docs: {show: false}
     description: "The names of a CSV file's columns."
@@ -1033,7 +1033,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: files
         type: list[dict[string, any]]
-        description: "The files, as new_landing_files returns them, with what with_plans adds."
+        description: The files, as new_landing_files returns them, plus the fields from with_plans.
       - name: names
         type: list[string]
         description: "The names of the wanted columns."
@@ -1049,7 +1049,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: files
         type: list[dict[string, any]]
-        description: "The files, as new_landing_files returns them, with what with_plans adds."
+        description: The files, as new_landing_files returns them, plus the fields from with_plans.
   - name: reader_settings
     docs: {show: false}
     description: "The settings of the Python readers (python/resequencer/reading/model.py)."
@@ -1076,7 +1076,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: files
         type: list[dict[string, any]]
-        description: "The files, as new_landing_files returns them, with what with_plans adds."
+        description: The files, as new_landing_files returns them, plus the fields from with_plans.
       - name: manifest
         type: optional[relation]
         description: "The table of the files that were read."

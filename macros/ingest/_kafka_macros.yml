@@ -18,17 +18,19 @@ macros:
         description: "The offset where reading was to continue; below 0 for the earliest."
   - name: kafka_check_topics
     docs: {show: false}
-    description: "Warns of deleted topics and names the topics that a pattern matches when they change. Before the first read, it stops over a missing topic or a wrong option."
+    description: >-
+      Warns of deleted topics and names the topics that a pattern matches when they change. Before the first read, a missing topic or an
+      invalid option stops the run.
     arguments:
       - name: landing
         type: dict[string, any]
         description: "The landing place, as _landing_setting returns it."
       - name: partitions
         type: list[dict[string, any]]
-        description: "As kafka_partitions returns them."
+        description: The result of kafka_partitions.
       - name: manifest
         type: dict[string, any]
-        description: "As kafka_manifest returns it."
+        description: The result of kafka_manifest.
   - name: kafka_contents
     docs: {show: false}
     description: "The first and last offset, the size and the newest timestamp of the records in ranges, by partition."
@@ -96,7 +98,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: partitions
         type: list[dict[string, any]]
-        description: "As kafka_partitions returns them, each with start: an offset, -2 for the earliest, or none for startingTimestamp."
+        description: "The partitions from kafka_partitions, each with start: an offset, -2 for the earliest, or none for startingTimestamp."
   - name: kafka_ranges_by_records
     docs: {show: false}
     description: "The unread range of each partition, from the records that Spark finds, for targets that cannot ask Kafka."
@@ -106,7 +108,7 @@ macros:
         description: "The landing place, as _landing_setting returns it."
       - name: partitions
         type: list[dict[string, any]]
-        description: "As kafka_partitions returns them, each with start: an offset, -2 for the earliest, or none for startingTimestamp."
+        description: "The partitions from kafka_partitions, each with start: an offset, -2 for the earliest, or none for startingTimestamp."
   - name: kafka_records
     docs: {show: false}
     description: "The records in ranges of partitions, as a query with the columns of landing_records."

@@ -1,6 +1,6 @@
 {% macro _qualified_folder(landing, path) -%}
     {#-
-        Where a path without wildcards leads: {scheme, path, pattern}. The pattern matches as many leading parts of a file's URL.
+        Resolves a path without wildcards to {scheme, path, pattern}. The pattern matches as many leading parts of a file's URL.
         Only Spark knows its working folder and default file system, and it names them only for a path that does not exist.
     -#}
     {%- set name = 'absent-' ~ invocation_id -%}

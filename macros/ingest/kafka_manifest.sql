@@ -1,6 +1,6 @@
 {% macro kafka_manifest(arrivals) -%}
     {#-
-        What the manifest in `arrivals` (none on the first run) says about each partition: {path: {topic, partition, next, modified_us}}.
+        The state of each partition in the manifest of `arrivals` (none on the first run): {path: {topic, partition, next, modified_us}}.
         next is the offset where reading continues. It is none for a partition that a run has seen but not begun.
     -#}
     {%- set manifest = {} -%}

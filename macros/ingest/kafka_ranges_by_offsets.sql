@@ -1,8 +1,8 @@
 {% macro kafka_ranges_by_offsets(landing, partitions) -%}
     {#-
-        The unread range of each partition, from the offsets that Kafka told: the partitions with first, next and contents (kafka_contents).
-        A range ends at the partition's end, so it includes transaction markers and aborted records, and their deletion is no loss later.
-        first and next are none while a partition has no record since startingTimestamp.
+        The unread range of each partition, from the offsets that Kafka reported: the partitions with first, next and contents
+        (kafka_contents). A range ends at the partition's end, so it includes transaction markers and aborted records, and their deletion is
+        no loss later. first and next are none while a partition has no record since startingTimestamp.
     -#}
     {%- set ranges, gone = [], [] -%}
     {%- for one in partitions -%}
@@ -20,7 +20,7 @@
             {%- do gone.append(
                 'in ' ~ one.path ~ ' the offsets ' ~ start ~ ' to ' ~ (one.begin - 1) ~ ' are missing'
             ) if start < one.begin -%}
-            {#- What was read with read_uncommitted may lie beyond the last stable offset. -#}
+            {#- Records that were read with read_uncommitted may be beyond the last stable offset. -#}
             {%- set first = [start, one.begin] | max -%}
             {%- do ranges.append(dict(one, first=first, next=[first, one.end] | max)) -%}
         {%- endif -%}

@@ -7,7 +7,7 @@
     {%- for one in partitions -%}
         {%- do (by_time if one.start is none else by_offset).append(dict(one, first=one.start, next=-1)) -%}
     {%- endfor -%}
-    {#- Spark's error does not say which offsets are gone. So this reads what is there, and check_offsets_gone follows. -#}
+    {#- Spark's error does not say which offsets are gone. So this reads the remaining records, and check_offsets_gone follows. -#}
     {%- set contents = kafka_contents(landing, by_offset, {'failOnDataLoss': 'false'}) -%}
     {%- do contents.update(kafka_contents(landing, by_time, {'failOnDataLoss': 'false'})) -%}
     {%- for one in partitions -%}

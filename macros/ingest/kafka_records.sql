@@ -55,7 +55,7 @@
                     case when not is_valid_utf8(cast(value as string)) then base64(value) end as value_base64,
                     case when is_valid_utf8(cast(value as string)) then trim(both ' \t\r\n' from cast(value as string)) end as trimmed,
                     transform(headers, _header -> struct(_header.key as key, make_valid_utf8(cast(_header.value as string)) as value)) as headers,
-                    -- Of headers of one name the last one counts.
+                    -- If several headers have the same name, the last one wins.
                     map_from_entries(transform(
                         filter(headers, (_header, _at) -> not exists(slice(headers, _at + 2, size(headers)), _later -> _later.key = _header.key)),
                         _header -> struct(_header.key, make_valid_utf8(cast(_header.value as string)))

@@ -30,7 +30,7 @@
             when unnamed rlike '/[_.]' then if(unnamed rlike '/[.]|/_[^/=]*/|/_[^/]*$', 'hidden', 'hidden_partition')
             {%- if not recursive %}
             when below rlike {{ matched }} and unnamed rlike '/[^/]*/' and not is_in_partition
-                -- Beside partition folders, a plain folder with partitions of its own is an archive or another data set.
+                -- A plain folder next to partition folders is an archive or another data set if it has its own partitions.
                 and (not unnamed rlike '/[^/=]+=[^/]*/' or max(is_in_partition) over ()) then 'below'
             {%- endif %}
             {%- if place.is_sink %}

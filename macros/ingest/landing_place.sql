@@ -1,11 +1,11 @@
 {% macro landing_place(landing) -%}
     {#-
-        What the path of a landing place means to Spark:
+        Interprets the path of a landing place for Spark:
           is_glob   the path has a wildcard
           folder    the part of the path before the first wildcard (_qualified_folder)
           glob      a regular expression for the rest of the path
           is_sink   a streaming file sink writes there. Spark then lists the sink's log (_spark_metadata) and not the folder
-          path      a path by which Spark lists what really lies there
+          path      a path by which Spark lists the files that really exist
     -#}
     {%- set fixed = modules.re.match('(?:[^\\\\{}*?\\[\\]]*(?:/|$))?', landing.path).group() -%}
     {%- set is_glob = fixed != landing.path -%}

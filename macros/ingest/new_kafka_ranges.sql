@@ -2,7 +2,7 @@
     {#-
         The partitions that are new or have moved on since the manifest in `arrivals` (none on the first run), in order of path and in the
         form of new_landing_files: [{number, path, size, modified_us, is_readable, topic, partition, first, next, has_records,
-        before_us}]. first and next are the first offset and the one behind the last. before_us is the modified_us of the partition's last
+        before_us}]. first and next are the first offset and the one after the last. before_us is the modified_us of the partition's last
         manifest row.
     -#}
     {%- if not execute -%}

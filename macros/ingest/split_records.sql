@@ -1,7 +1,7 @@
 {% macro split_records(landing, records) -%}
     {#-
-        A query like landing_records, with each record split by resequencer__landing.records. A record stays whole where the expression
-        gives null or Spark raises an error over it. Places are counted again along the file.
+        A query like landing_records, with each record split by resequencer__landing.records. A record stays whole if the expression gives
+        null or causes a Spark error. Places are counted again along the file.
     -#}
     {%- if landing.records is none -%}
         {%- do return(records) -%}

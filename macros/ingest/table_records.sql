@@ -22,7 +22,7 @@
         cursor,
         kind
     from (
-        -- Above what has been read.
+        -- Rows above the highest cursor that was read.
         select
             above.file_path,
             above.cursor,
@@ -33,7 +33,7 @@
         where above.cursor <= bounds.newest and (bounds.known is null or above.cursor > bounds.known)
         {%- if ranges | rejectattr('known', 'none') | list %}
         union all
-        -- At or below it, as often as it is new.
+        -- Rows at or below that cursor, once for each new copy.
         select
             overlooked.file_path,
             overlooked.cursor,

@@ -8,7 +8,7 @@
         {#- Spark lists the files again. Lines that Python has not surveyed may be unfinished. -#}
         {%- set sizes = group | map(attribute='size') | unique | join(', ') if group | selectattr('plan') | list | length == group | length
             else none -%}
-        {%- set grown = "raise_error(_metadata.file_path || ' has changed during the run. Nothing is taken in, and the next run"
+        {%- set grown = "raise_error(_metadata.file_path || ' has changed during the run. Nothing is loaded, and the next run"
         " reads it.')" -%}
         {#- Spark would start a task, and write a file, for every 32 small files. -#}
         {%- set tasks = 16 + group | length // 2000 + group | map(attribute='size') | map('int') | sum // 2 ** 26 -%}

@@ -26,7 +26,7 @@
         {%- do set_for_now('spark.sql.debug.maxToStringFields', '1000000') -%}
         {%- for file in unreadable_files(landing, suspects) -%}
             {%- set fault = _storage_fault(landing, file) -%}
-            {#- A fault of the storage may have passed since the first try. -#}
+            {#- The storage may have recovered since the first try. -#}
             {%- set columns = columns_read_to_end(landing, [file]) if fault is none else none -%}
             {%- set out_of_range = times_out_of_range(landing, file)
             if landing.format == 'parquet' and columns is none and fault != 'unavailable'

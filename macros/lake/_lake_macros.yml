@@ -46,7 +46,7 @@ macros:
         description: "The newest batch of the ledger, as previous_batch returns it."
   - name: check_ledger_columns
     docs: {show: false}
-    description: "Stops the run if the ledger has the columns of no release."
+    description: Stops the run if the ledger's columns match no release.
     arguments:
       - name: ledger
         type: relation

@@ -4,7 +4,7 @@
 
     - Ties are broken by the ingest, which format 1 did not store. It is part of `intake` where files land.
     - Time keys were whole microseconds in sequence_number. They are exact values in key_value now, and the views derive the number.
-    - A failed delivery that stops a sequence stood in the sequence's state. It is a row of its own now (`course`).
+    - A failed delivery that stops a sequence was stored in the sequence's state. It is a row of its own now (`course`).
     - A message could have several attempts in flight. Now the newest is, and the others are attempts without an outcome.
 -#}
 {%- set groups = [] -%}
@@ -24,8 +24,8 @@ with order_groups (order_group, has_time_keys, is_descending, expires, step) as 
 
 old as (
 
-    -- is_carried: the next batch takes the row up. mirrored: the number as states have it.
-    -- An operator's fill had the order of its action folded into `intake`.
+    -- is_carried: the next batch reads the row. mirrored: the number in the form that states store. Format 1 encoded the order of a fill
+    -- action in `intake`.
     select
         ledger.*,
         order_groups.* except (order_group),
@@ -70,7 +70,7 @@ time_keys as (
 
 suspensions as (
 
-    -- One row per sequence that a gap suspends, with the number that stood above the gap at that time.
+    -- One row per sequence that a gap suspends, with the number that was above the gap at that time.
     select
         heads.order_group,
         heads.sequence_id,
@@ -115,7 +115,7 @@ stops as (
 
 deliveries as (
 
-    -- One row per message that was sent, with what the ledger knows of its delivery.
+    -- One row per message that was sent, with its delivery history.
     select
         order_group,
         intake,
@@ -144,7 +144,7 @@ followed as (
         coalesce(deliveries.flight, stops.stop) as newest,
         deliveries.flight is not null as is_open,
         stops.stop,
-        -- Retention may have removed the release. The message is then before all that are held.
+        -- Retention may have removed the release. The message then sorts before all held messages.
         coalesce(deliveries.release_position, 0L) as release_position,
         coalesce(deliveries.is_dead or stops.stop.reason = 'parked', false) as is_dead,
         coalesce(deliveries.expires, false) as expires,
@@ -158,7 +158,7 @@ followed as (
 
 courses as (
 
-    -- The same rows, with how the delivery stands. An attempt that decided nothing was of a message that had been settled.
+    -- Adds the delivery state. An attempt that decided nothing belongs to a message that was already settled.
     select
         followed.*,
         {{ row_of('course',
@@ -206,7 +206,7 @@ joined as (
         on old.is_carried and old.disposition = 'head'
         and old.order_group = stopped.order_group and old.sequence_id = stopped.sequence_id and old.epoch = stopped.epoch
     left join suspensions on old.is_carried and old.order_group = suspensions.order_group and old.sequence_id = suspensions.sequence_id
-    -- A threshold, and the mark of a message that left its session early, have no text with the digits below a microsecond.
+    -- Thresholds and marks of early session releases do not store the digits below a microsecond.
     left join time_keys as exact
         on old.order_group = exact.order_group and old.sequence_id = exact.sequence_id
         and if(old.disposition = 'left', old.mirrored, old.head.threshold) = exact.mirrored

@@ -1,7 +1,7 @@
 {% macro check_no_table_lost(ledger, last) -%}
     {#-
         Stops the run if the ledger has read from a table that is in neither the catalog nor the warehouse. A new table would count its
-        ingests or batches from 1, and the ledger would pass over them as read already. A full refresh builds the MessageBox again.
+        ingests or batches from 1, and the ledger would skip them as already read. A full refresh builds the MessageBox again.
     -#}
     {%- for name, read_to in {
         'resequencer__arrivals': last.arrivals_to,

@@ -51,7 +51,7 @@ macros:
         description: SQL for which part it is, from 1.
   - name: routable_properties
     docs: {show: false}
-    description: SQL for those properties of a message that its pipeline promotes and that have a value, a map.
+    description: SQL for a map of the message's promoted properties that have a value.
   - name: system_properties_of_messages
     docs: {show: false}
     description: 'The system properties of every message, as {name: SQL for its text}.'

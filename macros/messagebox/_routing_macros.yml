@@ -422,7 +422,7 @@ macros:
         description: SQL for the operator.
       - name: number
         type: string
-        description: SQL for the property's value as a number; null if it is none.
+        description: SQL for the property's value as a number. Null if it is not a number.
   - name: signature_of
     docs: {show: false}
     description: >

@@ -1,5 +1,5 @@
 {% macro message_pipeline() -%}
-    {#- The name of the first pipeline that takes a message, as SQL over its entity; null where none does. -#}
+    {#- The name of the first pipeline that takes a message, as SQL over its entity; null if none does. -#}
     {%- if not settings().pipelines -%}
         {%- do return('cast(null as string)') -%}
     {%- endif -%}

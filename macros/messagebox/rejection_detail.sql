@@ -1,5 +1,5 @@
 {% macro rejection_detail(problem, record) -%}
-    {#- The detail of an action or outcome that cannot be applied when its turn comes. The problem and the record are SQL. -#}
+    {#- The detail of an action or outcome that cannot be applied at its effective time. The problem and the record are SQL. -#}
     {%- set message = 'coalesce(' ~ record ~ '.message_uid, ' ~ record ~ '.message_id)' -%}
     case {{ problem }}
             when 'unknown_subscription' then concat('there is no subscription ', {{ record }}.subscription)

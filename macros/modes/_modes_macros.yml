@@ -44,10 +44,10 @@ macros:
         description: SQL for the message (row linked_message).
       - name: ready_moment
         type: string
-        description: 'SQL for the moment at which it is ready; null: it is not.'
+        description: SQL for the moment at which it is ready. Null if it is not ready.
       - name: reason
         type: string
-        description: 'SQL for why it is bypassed; null: it is not.'
+        description: SQL for the reason why it is bypassed. Null if it is not bypassed.
       - name: settles
         type: string
         description: SQL for how many numbers it settles.
@@ -144,7 +144,7 @@ macros:
     arguments:
       - name: select_list
         type: string
-        description: SQL for the form `expression as field, ...`.
+        description: A select list of the form `expression as field, ...`.
       - name: fields
         type: any
         description: "The names of all fields of the struct, in order."

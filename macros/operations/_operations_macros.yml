@@ -27,7 +27,7 @@ macros:
         description: "The expressions by the names of their settings."
   - name: check_file_format
     docs: {show: false}
-    description: Stops the run if a model that holds state is to be a table of another format than delta.
+    description: Stops the run if a model that holds state is not configured as a Delta table.
   - name: check_history
     docs: {show: false}
     description: >
@@ -35,14 +35,14 @@ macros:
     arguments:
       - name: checked
         type: dict[string, any]
-        description: "What settings() returns."
+        description: The result of settings().
   - name: check_input
     docs: {show: false}
     description: Stops the run if deliveries or actions cannot be read, or lack a column.
     arguments:
       - name: input
         type: dict[string, any]
-        description: "What _input_setting returns."
+        description: The result of _input_setting.
   - name: check_landing
     docs: {show: false}
     description: Stops the run if a place for files cannot be listed, and warns of a glob that has never matched a file.
@@ -76,7 +76,7 @@ macros:
     arguments:
       - name: subscriptions
         type: list[dict[string, any]]
-        description: "What subscription_definitions returns."
+        description: The result of subscription_definitions.
   - name: check_undecodable
     docs: {show: false}
     description: Ends the run with an error, after its commit, if more records caused Spark errors than resequencer__max_undecodable allows.
@@ -146,14 +146,14 @@ macros:
     arguments:
       - name: rules
         type: list[dict[string, any]]
-        description: "What `forwarding_rules` gives."
+        description: The result of forwarding_rules.
   - name: warn_of_unreported
     docs: {show: false}
-    description: "Warns of subscriptions with delivery: acknowledged where resequencer__deliveries is not set."
+    description: "Warns of subscriptions with delivery: acknowledged if resequencer__deliveries is not set."
     arguments:
       - name: subscriptions
         type: list[dict[string, any]]
-        description: "What `subscription_definitions` gives."
+        description: The result of subscription_definitions.
   - name: validate_settings
     docs: {show: false}
     description: "Checks every setting, also against Spark and the lake, before the first model runs (on-run-start)."
@@ -190,7 +190,7 @@ macros:
     arguments:
       - name: checked
         type: dict[string, any]
-        description: "What settings() returns."
+        description: The result of settings().
   - name: _way_of_ordering
     docs: {show: false}
     description: "A field of an order group that its sequences depend on, as text."
@@ -220,7 +220,7 @@ macros:
         description: "Their definitions; by default those of the settings."
   - name: _former_patterns
     docs: {show: false}
-    description: "The patterns of all versions of subscriptions, where the run is a rebuild that routes by them: [[property, pattern]]."
+    description: "The patterns of all versions of subscriptions, if the run is a rebuild that routes by them: [[property, pattern]]."
   - name: _computing_hash
     docs: {show: false}
     description: A hash of the settings that determine what is computed per record.

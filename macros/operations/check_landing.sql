@@ -1,6 +1,6 @@
 {% macro check_landing(landing, model) -%}
     {#-
-        Stops the run where a place for files cannot be listed. A place in which Spark finds no path is fine once the manifest
+        Stops the run if a place for files cannot be listed. A place in which Spark finds no path is fine once the manifest
         in `model` has a file from there. Before that, the path may be mistyped: a folder is an error, and a glob is a warning.
     -#}
     {%- for name, value in lower_options(landing).items()

@@ -23,7 +23,7 @@
 
     {% if found is not none -%}
     unordered as (
-        -- Messages in no queue of an ordered subscription: the ledger has no row for them.
+        -- The ledger has no row for messages that entered no queue of an ordered subscription.
         select cast(null as string) as ruleset, sequence_id, message_id, intake, place
         from {{ model_relation('int_resequencer__forwarded') }} as records
         left anti join ({{ decided_messages(ledger) }} and {{ asked[0] }}) as decided using (intake, place)

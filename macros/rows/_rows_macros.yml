@@ -28,7 +28,7 @@ macros:
           (int_resequencer__activity_events).
       - name: position
         type: string
-        description: SQL for its position, or of its counter where that wraps.
+        description: SQL for its position, or for its counter value if the counter wraps.
       - name: deadline_us
         type: string
         description: SQL for its deadline.

@@ -120,7 +120,7 @@ macros:
     description: "SQL condition: the message's ruleset allows its source to forget it as soon as it is held."
   - name: algorithm_of
     docs: {show: false}
-    description: "The algorithm that says when the messages of an order group are ready."
+    description: The algorithm that computes when the messages of an order group are ready.
     arguments:
       - name: group
         type: dict[string, any]
@@ -335,8 +335,7 @@ macros:
     description: "The distinct steps of the order groups whose numbers have no gaps, as a list."
   - name: shown_properties
     docs: {show: false}
-    description: >
-      SQL for the properties that a summary may show of a message: those that summary of its ruleset names, without those in mask.
+    description: SQL for the message properties that a summary may show. These are the ruleset's summary properties, except those in mask.
   - name: substitution_expression
     docs: {show: false}
     description: SQL for a text after a substitution; null if the text is null.
@@ -349,7 +348,7 @@ macros:
         description: "The substitution, checked; none leaves the text as it is."
       - name: on_exit
         type: bool
-        description: "Whether a reader of an outlet computes it, not a run; by default not."
+        description: Whether the substitution runs when an outlet is read, instead of during a run. The default is false.
   - name: template_expression
     docs: {show: false}
     description: 'SQL for a ##name## template. Names are canonical columns or properties; the whole is null if one of them is missing.'
@@ -359,7 +358,7 @@ macros:
         description: "The template."
       - name: missing
         type: optional[string]
-        description: "Text in place of what is missing; none makes the whole null."
+        description: The replacement for a missing name. With none, a missing name makes the result null.
   - name: stand_in_contents
     docs: {show: false}
     description: The branches of a case that give a stand-in's body or properties by ruleset (stand_in). Empty if no ruleset sets them.
@@ -369,7 +368,7 @@ macros:
         description: "body or properties."
   - name: stand_in_id
     docs: {show: false}
-    description: "The message_id of a stand-in, as SQL: unique over all sequences, and known before it leaves."
+    description: "The message_id of a stand-in, as SQL: unique over all sequences, and known before it is released."
     arguments:
       - name: number
         type: string
@@ -382,7 +381,7 @@ macros:
         description: SQL for its sequence.
       - name: epoch
         type: string
-        description: SQL for its epoch; from the second one on the id names it.
+        description: SQL for its epoch. The id includes the epoch if it is above 1.
   - name: time_fraction
     docs: {show: false}
     description: >
@@ -404,7 +403,7 @@ macros:
     arguments:
       - name: values
         type: dict[string, string]
-        description: SQL for the new value by name; where that is null, the property is removed.
+        description: SQL for the new value of each name. A null value removes the property.
   - name: published_number
     docs: {show: false}
     description: SQL for the column sequence_number of a public model, over a row of the ledger. A time key gives microseconds since 1970.

@@ -1,5 +1,5 @@
 {% macro matched_ruleset() -%}
-    {#- The name of the first ruleset a message matches; null where there is none. -#}
+    {#- The name of the first ruleset a message matches; null if there is none. -#}
     case
         {%- for ruleset in settings().rulesets %}
         when {{ matches_ruleset(ruleset.match) }} then {{ sql_text(ruleset.name) }}

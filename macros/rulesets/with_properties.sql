@@ -1,5 +1,5 @@
 {% macro with_properties(values) -%}
-    {#- SQL for a message's properties with some of them set: {name: expression}. A null value sets nothing. -#}
+    {#- SQL for a message's properties with some of them set: {name: expression}. A null value removes the property. -#}
     {%- set names = [] -%}
     {%- set pairs = [] -%}
     {%- for name in values -%}

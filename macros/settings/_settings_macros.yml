@@ -83,7 +83,7 @@ macros:
         description: "The query."
   - name: remembered
     docs: {show: false}
-    description: "What a macro returns, computed once for all models of an invocation."
+    description: The result of a macro, computed once for all models of an invocation.
     arguments:
       - name: name
         type: string
@@ -196,7 +196,7 @@ macros:
         description: The value from the vars.
   - name: _capacity_setting
     docs: {show: false}
-    description: "How many messages a run hands over, by outlet, as {outlet: number}. One number is that of released."
+    description: "How many messages a run hands over, by outlet, as {outlet: number}. A single number applies to released."
     arguments:
       - name: setting
         type: string
@@ -229,7 +229,7 @@ macros:
     description: "The rulesets as _rulesets_setting returns them, checked once per invocation. The default ruleset while dbt only parses."
   - name: _checked_settings
     docs: {show: false}
-    description: "What settings() returns, read from the vars and checked."
+    description: Reads and checks the vars for settings().
   - name: _checked_subscriptions
     docs: {show: false}
     description: "The subscriptions as _subscriptions_setting returns them, checked once per invocation. While dbt only parses, a list of them is empty."
@@ -258,7 +258,7 @@ macros:
         description: "The ruleset as it is written in the vars."
       - name: mode
         type: dict[string, any]
-        description: "What _mode_setting returns of the ruleset."
+        description: The result of _mode_setting for the ruleset.
       - name: fields
         type: dict[str, any]
         description: "The section of settings_table that describes the fields."
@@ -308,7 +308,7 @@ macros:
         description: The value from the vars.
   - name: _format_setting
     docs: {show: false}
-    description: "The operations on a message when it leaves, checked, as a list of {field, template, substitutions}."
+    description: The checked operations on an outgoing message, as a list of {field, template, substitutions}.
     arguments:
       - name: setting
         type: string
@@ -321,9 +321,9 @@ macros:
         description: "The section of settings_table that describes the fields."
   - name: _input_setting
     docs: {show: false}
-    description: >
-      Where deliveries or actions are read from, checked: {setting, relation} of a table, or what _landing_setting returns of a place for
-      files; none if the setting is empty.
+    description: >-
+      The checked source of deliveries or actions. A table gives {setting, relation}, and files give the result of _landing_setting. None if
+      the setting is empty.
     arguments:
       - name: setting
         type: string
@@ -401,7 +401,9 @@ macros:
         description: The value from the vars.
   - name: _match_setting
     docs: {show: false}
-    description: "Which messages a ruleset takes, checked, as {properties, not_properties, body, not_body}, each a list of groups of patterns. Within a group all match, across groups any."
+    description: >-
+      Which messages a ruleset takes, checked, as {properties, not_properties, body, not_body}, each a list of groups of patterns. A list
+      matches if all patterns of any one group match.
     arguments:
       - name: setting
         type: string
@@ -414,7 +416,9 @@ macros:
         description: "The section of settings_table that describes the fields."
   - name: _mode_setting
     docs: {show: false}
-    description: "How a ruleset decides when a message leaves, checked, as a mapping: mode, bake_us, session_us, on_gap and the other fields that the macro's comment lists."
+    description: >-
+      How a ruleset decides when a message is released, checked, as a mapping: mode, bake_us, session_us, on_gap and the other fields that
+      the macro's comment lists.
     arguments:
       - name: setting
         type: string
@@ -443,7 +447,7 @@ macros:
         description: The value from the vars.
   - name: _names_setting
     docs: {show: false}
-    description: A list of names of properties, checked; empty if the setting is.
+    description: A checked list of property names. It is empty if the setting is empty.
     arguments:
       - name: setting
         type: string
@@ -453,7 +457,7 @@ macros:
         description: The value from the vars.
   - name: _number_setting
     docs: {show: false}
-    description: "A number above 0, whole or not, checked."
+    description: Checks a number above 0, which may have a fraction.
     arguments:
       - name: setting
         type: string
@@ -463,10 +467,10 @@ macros:
         description: The value from the vars.
       - name: below
         type: optional[float]
-        description: "It must be below this."
+        description: The exclusive upper bound.
       - name: or_zero
         type: bool
-        description: "Whether it may be 0; by default not."
+        description: Whether it may be 0. The default is false.
   - name: _operand
     docs: {show: false}
     description: A predicate's operand as {type, value}, with the value as text. The type is the given one, or else the value's YAML type.
@@ -715,7 +719,7 @@ macros:
         description: "Name of the setting, as errors show it."
   - name: _set_properties_setting
     docs: {show: false}
-    description: "The properties that are set when a message leaves, checked, as {name: template}."
+    description: "The properties that are set when a message is released, checked, as {name: template}."
     arguments:
       - name: setting
         type: string
@@ -791,7 +795,7 @@ macros:
     arguments:
       - name: input
         type: dict[string, any]
-        description: "What _input_setting returns."
+        description: The result of _input_setting.
   - name: _subscriptions_setting
     docs: {show: false}
     description: 'The subscriptions setting: none, a list, or the table or files that hold them.'
@@ -831,7 +835,7 @@ macros:
         description: The value from the vars.
       - name: may_be_empty
         type: bool
-        description: "Whether it may be empty; by default not."
+        description: Whether it may be empty. The default is false.
   - name: _text_template_setting
     docs: {show: false}
     description: "A template that may be plain text, checked."
@@ -867,7 +871,7 @@ macros:
         description: The value from the vars.
       - name: or_now
         type: bool
-        description: "Whether it may be now or newest; by default not."
+        description: Whether it may be now or newest. The default is false.
   - name: _counter_setting
     docs: {show: false}
     description: The checked setting resequencer__counter, or none.
@@ -887,7 +891,7 @@ macros:
         description: "The ruleset as it is written in the vars."
       - name: groups
         type: list[string]
-        description: "What `_failover_setting` gives."
+        description: The result of _failover_setting.
   - name: _failover_setting
     docs: {show: false}
     description: The order groups that release all held messages in this run (resequencer__failover). The default is [].
@@ -907,7 +911,7 @@ macros:
         description: "The ruleset as it is written in the vars."
       - name: defaults
         type: dict[string, any]
-        description: "What `_ruleset_defaults` gives."
+        description: The result of _ruleset_defaults.
   - name: _unknown_name_error
     docs: {show: false}
     description: >

@@ -1,6 +1,6 @@
 {% macro key_types() -%}
     {#-
-        The key types. A new type is one more entry. `sequence` has consecutive numbers, `arrival` has no key, and the others are only
+        The key types. To add a type, add an entry. `sequence` has consecutive numbers, `arrival` has no key, and the others are only
         sorted.
           wrong  the failure detail for a key that is not of the type
           field  the ledger orders by a bigint; other types are ranked by their value, stored as a decimal, double or string

@@ -68,16 +68,16 @@ macros:
     arguments:
       - name: routed_to
         type: string
-        description: "Up to which batch of the MessageBox: number as text."
+        description: The number of the last MessageBox batch to delete, as text.
       - name: last
         type: string
-        description: "The last ingest whose records are forgotten: number as text."
+        description: The number of the last ingest whose records are deleted, as text.
       - name: referenced
         type: string
         description: "Ingests whose messages are still needed (referenced_ingests): numbers, separated by commas."
   - name: forgotten_arrivals
     docs: {show: false}
-    description: SQL for the ingest position up to which batches have been forgotten; lower than every position where none has been.
+    description: SQL for the ingest position up to which batches have been deleted. It is below every position if no batch has been deleted.
   - name: has_entered
     docs: {show: false}
     description: "Whether a row of resequencer__messagebox says that a message has entered the queue of an ordered subscription, as SQL."
@@ -296,20 +296,23 @@ macros:
     description: "Removes files of old versions of the leases once processors have written 200 versions since the last time (post-hook). Rows are left alone."
   - name: tidy_ledger
     docs: {show: false}
-    description: "After the commit of every resequencer__tidy_every-th batch, drops what older batches carried over, forgets what is older than resequencer__retain, merges small files and removes files of old versions (post-hook)."
+    description: >-
+      Cleans up after every resequencer__tidy_every-th batch (post-hook). It drops the carried rows of older batches, and rows older than
+      resequencer__retain. It also merges small files and removes the files of old versions.
     arguments:
       - name: batch
         type: dict[string, any]
         description: This run's batch (current_batch).
   - name: tidy_messagebox
     docs: {show: false}
-    description: "Post-hook of resequencer__messagebox: drops what older batches left open, merges small files, and removes files of old versions."
+    description: >-
+      Post-hook of resequencer__messagebox: drops the open rows of older batches, merges small files, and removes files of old versions.
   - name: tidy_resend_requests
     docs: {show: false}
     description: "After every resequencer__tidy_every-th run of the resend requests, forgets those that settled longer than resequencer__retain ago, merges the others and removes files of old versions (post-hook)."
   - name: unless_overtaken
     docs: {show: false}
-    description: "A where clause that stops the write of a run where another run has written since it was compiled."
+    description: A where clause that stops the write of a run if another run has written since it was compiled.
     arguments:
       - name: newest
         type: string

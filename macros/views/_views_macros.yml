@@ -3,7 +3,7 @@ version: 2
 macros:
   - name: closed_by
     docs: {show: false}
-    description: "What closed a sequence, as SQL over the columns of its state."
+    description: SQL for the cause that closed a sequence. It reads the columns of the sequence's state.
   - name: new_batches
     description: >
       A condition on batch_id that selects the outlet rows that your incremental model has not read yet. It selects all rows in the model's

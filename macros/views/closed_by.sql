@@ -1,4 +1,4 @@
 {% macro closed_by() -%}
-    {#- What closed a sequence, over a row with the columns of its state. -#}
+    {#- SQL for the cause that closed a sequence. It reads the columns of the sequence's state. -#}
     {{- "coalesce(gate.ended.ended_by, case when restarted_us is not null then 'restart' end, 'completion')" -}}
 {%- endmacro %}
