@@ -24,7 +24,7 @@ models:
           - not_null
       - name: epoch
         data_type: bigint
-        description: Epoch of the sequence. It is above 1 only with reopen.
+        description: Epoch of the sequence. It is above 1 only after a reopen, reset or restart.
         data_tests:
           - not_null
       - name: message_count

@@ -26,7 +26,7 @@ models:
         description: Its rows of resequencer__instances.
       - name: oldest_enqueued_at
         data_type: timestamp
-        description: When the oldest reference in the queue entered it (UTC); null where it is empty.
+        description: When the oldest reference in the queue entered it (UTC). Null if the queue is empty.
       - name: pinned_bytes
         data_type: bigint
         description: Size of the raw records of the messages in the host's acknowledged or suspended references. Each message counts once.

@@ -26,7 +26,7 @@ models:
               arguments: {to: ref('resequencer__parts'), field: part_uid}
       - name: part_name
         data_type: string
-        description: Name of the part (MessageParts.nvcPartName); parts of a message may share one. Null where its sender gave none.
+        description: Name of the part (MessageParts.nvcPartName); parts of a message may share one. Null if its sender gave none.
       - name: is_body
         data_type: int
         description: '1: it is the body part; 0: it is not (MessageParts.nBodyPart).'

@@ -94,7 +94,7 @@ models:
       - name: is_acknowledged
         description: For a reference, whether its subscription reports outcomes.
       - name: state
-        description: State of an instance that changed; 128 where it was terminated, 512 where it was completed.
+        description: State of an instance that changed. It is 128 if the instance was terminated, and 512 if it was completed.
         data_tests:
           - accepted_values:
               arguments:

@@ -19,12 +19,12 @@ models:
               arguments: {to: ref('resequencer__message_parts'), field: part_uid}
       - name: part_size
         data_type: bigint
-        description: Size of the content in bytes of UTF-8 (Parts.nPartSize); 0 where there is none.
+        description: Size of the content in bytes of UTF-8 (Parts.nPartSize); 0 without content.
         data_tests:
           - not_null
       - name: part
         data_type: string
-        description: The content (Parts.imgPart), as text, unchanged; null where there is none.
+        description: The content (Parts.imgPart), as text, unchanged; null without content.
       - name: content_type
         data_type: string
         description: The content type given by its sender.

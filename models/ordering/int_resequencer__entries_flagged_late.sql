@@ -46,7 +46,7 @@ flagged as (
         and coalesce(earliest_higher_deadline < arrival_moment, false)
         and coalesce(position > threshold, true) as is_late,
 
-        -- If there is a gap below this number: when it showed, and when the wait for it ends.
+        -- Finds when the gap below this number was detected, and when the wait for it ends.
         least(earliest_revealed_us, revealed_us) as gap_seen_us,
         least(earliest_higher_deadline, deadline_moment) as gap_deadline
     from compared

@@ -58,7 +58,7 @@ final as (
             else xxhash64(arrival_moment.intake, arrival_moment.place, message.message_id, message.ruleset)
         end as sequence_hash,
 
-        -- The place in it.
+        -- The position in the sequence.
         case when kind not in ('state', 'range') and key_value is null then number end as sequence_number,
         key_value,
         {{ position_of('ascending_number') }} as position,

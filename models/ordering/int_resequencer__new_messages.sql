@@ -29,7 +29,7 @@ taken_in as (
 
 final as (
 
-    -- The run before has decided everything up to its clock. So a new message arrives no earlier than that.
+    -- The previous run has decided everything up to its clock. So a new message arrives no earlier than that.
     select
         * except (clock, clock_before, ingest),
         {{ arrival_moment('greatest(arrived_us, clock_before)') }} as arrival_moment

@@ -56,7 +56,7 @@ models:
       - name: highest_received
         description: The highest number received.
       - name: last_number
-        description: "The last number, where it is known."
+        description: The last number, if it is known.
       - name: last_us
         description: "When the last number became known."
       - name: last_ingest

@@ -2,10 +2,9 @@ version: 2
 
 models:
   - name: int_resequencer__duplicates_replaced
-    description: >
-      One row per entry, with duplicates: replace applied. Of the copies that arrive before their number is ready, the newest is
-      accepted. It takes over the release position and ready moment of the first copy. Each older copy is replaced when the next one
-      arrives.
+    description: >-
+      One row per entry, with duplicates: replace applied. The newest copy that arrives before its number is ready is accepted. It takes
+      over the release position and ready moment of the first copy. Each older copy is replaced when the next one arrives.
     columns:
       - name: is_accepted
         description: Whether it is accepted. A replaced copy is not.

@@ -17,7 +17,7 @@ models:
 unit_tests:
   - name: int_resequencer__algorithms_assigned__by_order_group
     model: int_resequencer__algorithms_assigned
-    description: The id tells messages of one key apart. Where duplicates are released, the place does, too.
+    description: The id distinguishes messages with the same key. If duplicates are released, the place is used too.
     given:
       - input: ref('int_resequencer__order_groups')
         format: sql

@@ -94,8 +94,7 @@ named as (
 
 found as (
 
-    -- Picks the message from the named sequence, or else from the one where this id arrived last. Of several, the first undelivered
-    -- wins.
+    -- Picks the message from the named sequence, or else from the one where this id arrived last. The first undelivered one wins.
     select
         * except (messages),
         case
