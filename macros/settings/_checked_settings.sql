@@ -37,6 +37,12 @@
     {#- If the cursor increases only within a partition, rows are copied as if they were landed files. -#}
     {%- set lookback = _lookback_setting('resequencer__arrivals_lookback', lookback if lookback is not none else 0) -%}
     {%- set landing = _landing_setting(var('resequencer__landing', none)) if by is none else _partitioned_setting(relation, cursor, by) -%}
+    {%- set columns = _columns_setting(var('resequencer__columns', {}), is_stored=relation is none or by is not none) -%}
+    {%- if relation is none and (landing or {}).get('format') == 'kafka' and columns.get('arrived_at', '') | trim == '_file_modified_at' -%}
+        {%- do setting_error(
+            'resequencer__columns.arrived_at', 'is _file_modified_at, but a topic has no files', "remove it to use Kafka's timestamp"
+        ) -%}
+    {%- endif -%}
     {%- if relation is none and landing is none -%}
         {%- do setting_error(
             'resequencer__landing',
@@ -52,7 +58,7 @@
         'arrivals_lookback': lookback,
         'deliveries': _input_setting('resequencer__deliveries', var('resequencer__deliveries', none)),
         'actions': _input_setting('resequencer__actions', var('resequencer__actions', none)),
-        'columns': _columns_setting(var('resequencer__columns', {}), is_stored=relation is none or by is not none),
+        'columns': columns,
         'written_columns': var('resequencer__columns', {}),
         'passthrough_columns': _passthrough_setting(var('resequencer__passthrough_columns', none)),
         'rulesets': _checked_rulesets(),

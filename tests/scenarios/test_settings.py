@@ -87,6 +87,16 @@ WRONG: list[tuple[dict[str, Any], list[str]]] = [
 
 # Refused without Spark.
 WRONG_AS_WRITTEN = [
+    (
+        {
+            "landing": {
+                "format": "kafka",
+                "options": {"kafka.bootstrap.servers": "localhost:1", "subscribe": "a"},
+            },
+            "columns": {"arrived_at": "_file_modified_at"},
+        },
+        ["resequencer__columns.arrived_at", "a topic has no files"],
+    ),
     ({"landing": {"format": "xml", "path": "/x"}}, ["resequencer__landing.format", "json", "parquet"]),
     ({"landing": {"format": "json"}}, ["resequencer__landing.path"]),
     ({"landing": {"format": "json", "pth": "/x"}}, ["resequencer__landing", "did you mean path"]),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import os
 import sys
 from collections.abc import Sequence
@@ -59,6 +60,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def _run(name: str, arguments: Sequence[str]) -> int:
+    # After a reader such as `head` has left, dbt's logger would print a traceback for each line.
+    logging.raiseExceptions = False
     try:
         # Only the chosen module is imported, because dbt and pyspark take seconds.
         code: int = import_module(f"resequencer.cli.{name}").main(arguments)

@@ -110,4 +110,4 @@ def _raising(error: Exception) -> Iterator[Line]:
 def _width_fault(width: int, columns: int, layout: Layout) -> str:
     expected = f"{'the header names' if layout.header else 'the file has'} {columns} columns"
     fix = "quote each cell that contains the separator" if width > columns else "complete the row"
-    return f"the row has {width} cells, and {expected}. Fix: {fix}"
+    return f"the row has {width} {'cell' if width == 1 else 'cells'}, and {expected}. Fix: {fix}"

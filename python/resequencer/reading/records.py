@@ -27,7 +27,7 @@ def records_of(file: File, settings: Settings, escape: str | None = None) -> Ite
         records = (json_records if settings.format == "json" else text_records)(chunks, settings)
     name = unquote(file.url)
     encoding = settings.option("encoding", "charset") or "UTF-8"
-    undecoded = f"the record is no {encoding} text. Fix: set options.encoding, for example to windows-1252"
+    undecoded = f"the record is not {encoding} text. Fix: set options.encoding, for example to windows-1252"
     try:
         for record in records:
             if not record.text.isascii() and UNDECODED.search(record.text):
