@@ -3,7 +3,7 @@
         The rows of Parquet or Avro files, with one reader per group (columnar_groups). A broken file gives the rows before the fault, or
         none if its footer is missing. A time outside Spark's range is read as the number in the file.
     -#}
-    {%- set readers, no_values = [], 'cast(null as map<string, string>)' -%}
+    {%- set readers, no_values = [], 'cast(null as array<struct<key: string, value: string>>)' -%}
     {%- for group in columnar_groups(files | rejectattr('out_of_range', 'defined') | list) -%}
         {%- if group[0].reader == 'python' -%}
             {%- do readers.append({'view': group[0].view, 'files': group}) -%}

@@ -1,6 +1,6 @@
 {% macro record_values(relation, files) -%}
     {#-
-        SQL for the columns of Parquet files that the decoder reads, as a map of texts. The decoder then need not parse raw_record.
+        SQL for the columns of Parquet files that the decoder reads, as names and texts. The decoder then need not parse raw_record.
         None if only the JSON gives the right texts, or if the files are too small to repay the query for their columns.
     -#}
     {%- if tried_columns() or files | map(attribute='size') | map('int') | sum < 2 ** 22 -%}{%- do return(none) -%}{%- endif -%}
@@ -22,7 +22,7 @@
         {%- if type not in as_text or (type.startswith('timestamp') and session_setting('spark.sql.session.timeZone') != 'UTC') -%}
             {%- do return(none) -%}
         {%- endif -%}
-        {%- do entries.append(sql_text(name) ~ ', ' ~ as_text[type].replace('@', quoted_name(name))) -%}
+        {%- do entries.append('struct(' ~ sql_text(name) ~ ' as key, ' ~ as_text[type].replace('@', quoted_name(name)) ~ ' as value)') -%}
     {%- endfor -%}
-    {%- do return('map(' ~ entries | join(', ') ~ ')') -%}
+    {%- do return('array(' ~ entries | join(', ') ~ ')') -%}
 {%- endmacro %}

@@ -22,7 +22,7 @@
         {%- set stored = run_query('show columns in ' ~ arrivals).columns[0].values() -%}
         {%- set lacking = {
             'ingested_at': 'timestamp', 'is_timed_by_file': 'boolean', 'fault': 'string', 'read_state': 'string', 'line': 'bigint',
-            'record_values': 'map<string, string>',
+            'record_values': 'array<struct<key: string, value: string>>',
         }.items() | rejectattr('0', 'in', stored) | map('join', ' ') | join(', ') -%}
         {%- do run_query('alter table ' ~ arrivals ~ ' add columns (' ~ lacking ~ ')') if lacking -%}
     {%- endif -%}

@@ -66,7 +66,7 @@ manifest as (
         cast(null as string) as fault,
         read_state,
         cast(null as bigint) as line,
-        cast(null as map<string, string>) as record_values
+        cast(null as array<struct<key: string, value: string>>) as record_values
     from files
 
 ),
@@ -91,7 +91,7 @@ numbered as (
         records.fault,
         cast(null as string) as read_state,
         records.line,
-        {{ 'records.record_values' if has_values else 'cast(null as map<string, string>)' }} as record_values
+        {{ 'records.record_values' if has_values else 'cast(null as array<struct<key: string, value: string>>)' }} as record_values
     from records
     inner join files on records.file_path = files.file_path
 
@@ -117,7 +117,7 @@ unreadable as (
         cast(null as string) as fault,
         cast(null as string) as read_state,
         cast(null as bigint) as line,
-        cast(null as map<string, string>) as record_values
+        cast(null as array<struct<key: string, value: string>>) as record_values
     from files
     where not is_readable
 

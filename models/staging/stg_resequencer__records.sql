@@ -48,7 +48,7 @@ with arrivals as (
         kind = 'unreadable' as _is_unreadable,
         {% if has_values -%}
         -- A Parquet record is parsed only if the ingest has not stored exactly the fields that are read now.
-        case when map_keys(record_values) = array{{ sql_texts(names) }} then map_values(record_values) end as _values,
+        case when record_values.key = array{{ sql_texts(names) }} then record_values.value end as _values,
         {% endif -%}
         {{ json }} as _json,
         lower({{ json }}) as _lower
