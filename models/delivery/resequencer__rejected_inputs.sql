@@ -33,7 +33,7 @@ arrived as (
     -- One row per message id: when and in which sequence messages with that id arrived, whatever their verdict.
     select
         message_id,
-        collect_list(struct(order_group, sequence_id, coalesce(effective_arrived_at, settled_at) as effective_arrived_at)) as messages
+        collect_list(struct(order_group, sequence_id, batch_id, coalesce(effective_arrived_at, settled_at) as arrived_at)) as messages
     from {{ ref('resequencer__ledger') }}
     where disposition in ('released', 'bypass', 'failure')
     group by message_id
@@ -47,7 +47,7 @@ wrong as (
         rejected.*,
         rejected.reason = 'unknown_message' and exists(
             arrived.messages, one -> (
-                one.effective_arrived_at < rejected.settled_at
+                (one.arrived_at < rejected.settled_at or (one.arrived_at = rejected.settled_at and one.batch_id < rejected.batch_id))
                 and coalesce(one.order_group = rejected.order_group and one.sequence_id = rejected.sequence_id, true)
             )
         ) as has_arrived

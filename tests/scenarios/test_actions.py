@@ -1,7 +1,7 @@
 """What operators do to sequences: they end them, begin them again, and give up numbers. Some actions are rejected."""
 
 import pytest
-from tests.scenarios.scenario import SECOND, Scenario, action, message, messages
+from tests.scenarios.scenario import SECOND, Scenario, action, message, messages, outcome
 
 CLOSURE = "closed_at, closed_by, last_number"
 
@@ -87,6 +87,15 @@ def test_a_reset_to_a_number_between_two_steps_ends_nothing(seen):
     assert seen.released("p") == seen.released("q") == [(1, 0)]
     assert seen.reasons("pending") == {"p-5": "waiting_for_predecessor", "q-3": "awaiting_acknowledgement"}
     assert seen.records("sequence_closure") == []
+
+
+@Scenario(
+    {"r": {"delivery": "acknowledged"}},
+    [message(1, 1), message(1, 5, message_id="copy")],
+    outcomes=[outcome("copy", "delivered", 5, lands=SECOND)],
+)
+def test_a_late_outcome_knows_a_duplicate_that_arrived_at_the_clock(seen):
+    assert seen.rows("rejected_inputs", "message_id, reason") == [("copy", "no_attempt")]
 
 
 STANDS_IN = {"bake_time": "2s", "on_gap": "stand_in"}
