@@ -1,7 +1,7 @@
 """Four processors on a thousand sessions of a real lake: they die at any moment, leases end, outcomes are lost and come twice.
 
 Runs come in between. Nothing is handed on out of order or behind a failure that stops, and nothing twice without a reason in
-resequencer__delivery_attempts, unless its outcome was taken out of the folder. The short form is test_handing_on.py.
+resequencer__delivery_attempts, unless its outcome or an earlier one was taken out of the folder. The short form is test_handing_on.py.
 """
 
 from __future__ import annotations
@@ -136,7 +136,9 @@ def test_whoever_dies(project: Project, tmp_path: Path) -> None:
         assert kept == sorted(kept) or rule.startswith("unacknowledged"), (session, rule, handed)
         for number, times in Counter(kept).items():
             assert (session, number) in outcomes, (session, rule, number)
-            assert times == 1 or (session, number) in told, (session, rule, handed)
+            # A successor takes the message of a deleted outcome for the one that was in flight.
+            follows_lost = any(f"{session}-{n}" in crew.lost for n in range(1, number))
+            assert times == 1 or (session, number) in told or follows_lost, (session, rule, handed)
             twice += times > 1
     print(
         f"{sum(map(len, crew.handed.values()))} handed on, {twice} more than once; {len(crew.lost)} outcomes lost"
