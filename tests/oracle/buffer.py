@@ -408,6 +408,15 @@ class Buffer(ABC):
         numbers = [
             self.judged[one.position].number if one.position in self.judged else None for one in landed
         ]
+        # A closed sequence releases nothing more, so a gap above its threshold gets no stand-in.
+        gaps = [
+            MissingRange(gap.range_start, gap.range_end, "skipped")
+            if gap.status == "stood_in"
+            and status == "closed"
+            and (threshold is None or gap.range_start > threshold)
+            else gap
+            for gap in self.missing_ranges(threshold)
+        ]
         return Snapshot(
             clock_us=clock_us,
             verdicts=tuple(verdicts.get(one.position, after_clock) for one in landed),
@@ -418,7 +427,7 @@ class Buffer(ABC):
             highest_received=self.published(self.highest_received),
             last_number=self.published(self.last_number),
             status=status,
-            missing_ranges=tuple(map(self.published_range, self.missing_ranges(threshold))),
+            missing_ranges=tuple(map(self.published_range, gaps)),
             closed_at_us=closed_at_us,
             closed_by=None if closed_at_us is None else self.closed_by,
         )
