@@ -156,9 +156,13 @@ final as (
                         case when not {{ is_beyond_end }} then state.suspension end as suspension,
                         case when {{ is_beyond_end }} then {{ resumed_now }} else state.resumed end as resumed,
                         concat(state.removed, transform(
-                            filter(state.held, waiting -> coalesce(waiting.position > event.announced_last, false)),
-                            waiting -> struct(
-                                waiting.arrival_moment, 'after_last' as reason, cast(null as {{ row_type('moment') }}) as removed_at
+                            -- A replaced copy must lose its deadline, too.
+                            flatten(transform(
+                                filter(state.held, waiting -> coalesce(waiting.position > event.announced_last, false)),
+                                waiting -> array_append(waiting.others.arrival_moment, waiting.arrival_moment)
+                            )),
+                            one -> struct(
+                                one as arrival_moment, 'after_last' as reason, cast(null as {{ row_type('moment') }}) as removed_at
                             )
                         )) as removed,
                         filter(
