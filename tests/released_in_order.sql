@@ -20,7 +20,9 @@ released as (
             when order_groups.linked_by = 'span_to' then {{ span_end }}
             else ledger.sequence_number
         end as sequence_number,
-        ledger.key_value,
+        ledger.key_value.first as first_part,
+        ledger.key_value.second as second_part,
+        if(order_groups.is_descending <> order_groups.differs_in_order, -1, 1) * ledger.release_position as second_position,
         case when order_groups.is_descending then -ledger.release_position else ledger.release_position end as position_
     from {{ ref('resequencer__ledger') }} as ledger
     inner join order_groups on ledger.order_group = order_groups.order_group and not order_groups.is_session
@@ -39,7 +41,16 @@ validation_errors as (
     union all
     select sequence_id from (
         {{ test_in_sequence_order(
-            '(select * from released where key_value is not null) as valued', ['order_group', 'sequence_id', 'epoch'], 'position_', 'key_value'
+            '(select * from released where first_part is not null) as valued',
+            ['order_group', 'sequence_id', 'epoch'], 'position_', 'first_part'
+        ) }}
+    ) as errors
+    union all
+    -- The second part of a key has a direction of its own.
+    select sequence_id from (
+        {{ test_in_sequence_order(
+            '(select * from released where second_part is not null) as paired',
+            ['order_group', 'sequence_id', 'epoch', 'first_part'], 'second_position', 'second_part'
         ) }}
     ) as errors
     {% endif %}
