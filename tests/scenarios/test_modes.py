@@ -314,3 +314,16 @@ def test_first_in_first_out(seen):
         (place, place, name) for place, name in enumerate(["9@4", "9@5", "3@5", "1@2", "9@12", "1@15"], 1)
     ]
     assert seen.records("bypass") == []
+
+
+@Scenario({"r": SESSIONS | {"unique_ids": "2s"}}, messages((2, 1), (1, 2), (1, 4), message_id="m"))
+def test_a_duplicate_id_is_no_part_of_its_session(seen):
+    assert seen.released() == [(1, 14), (2, 14)]
+
+
+@Scenario(
+    {"r": {"bake_time": "1s", "on_gap": "stand_in", "max_stand_ins": 1, "duplicates": "replace"}},
+    [*messages((4, 1), (2, 6), (2, 7)), message(3, 9, sequence_total=1), message(1, 12)],
+)
+def test_a_replaced_message_above_the_last_number_makes_none_late(seen):
+    assert seen.released() == [(1, 12)]

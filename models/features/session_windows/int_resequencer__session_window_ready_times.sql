@@ -21,14 +21,17 @@ ended as (
             when is_tumbling then get(session_starts, session - 1) + session_us
             else max(active_us) over whole_session + session_us
         end as session_end_us,
-        lag(struct(position, dedupe_id)) over by_key as earlier
+        last(case when in_session then struct(position, dedupe_id) end) ignore nulls over by_key as earlier
     from numbered
     window
         whole_session as (
             partition by sequence_hash, sequence_id, epoch, session order by position, dedupe_id, arrival_moment
             rows between unbounded preceding and unbounded following
         ),
-        by_key as (partition by sequence_hash, sequence_id, epoch, session order by position, dedupe_id, arrival_moment)
+        by_key as (
+            partition by sequence_hash, sequence_id, epoch, session order by position, dedupe_id, arrival_moment
+            rows between unbounded preceding and 1 preceding
+        )
 
 ),
 
