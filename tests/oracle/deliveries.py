@@ -4,8 +4,8 @@ Written from the text, and not from the SQL: numbers that arrive, or that somebo
 turn has come; attempts in flight, outcomes that wait for an attempt; an end, by whatever ends it. Its events are arrivals,
 deliveries, actions, attempts that fall due and silences, in order of time. At one time a silence ends the sequence first;
 then what was reported of that time is known together, deliveries before actions; then what is due is sent; then what
-arrives counts; then, one by one, the outcomes of the messages that have just arrived; and last, one by one, what was reported
-to a run after that time. The ordering itself is next-expected from 1.
+arrives counts; then, one by one, the outcomes of the messages that have just arrived; and last, one by one, the messages and
+then the reports that landed after a run had reached that time. The ordering itself is next-expected from 1.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from typing import Any, Literal
 
 Policy = Literal["suspend", "dead_letter", "park", "terminate"]
 BY_ITS_LAST = "its last number"
-SILENT, REPORTED, DUE, ARRIVED, REPORTED_ON_ARRIVAL, REPORTED_AFTERWARDS = range(6)
+SILENT, REPORTED, DUE, ARRIVED, REPORTED_ON_ARRIVAL, ARRIVED_AFTERWARDS, REPORTED_AFTERWARDS = range(7)
 
 
 @dataclass(frozen=True)
@@ -156,7 +156,7 @@ class Deliveries:
     def follow(self, arrivals: Sequence[Arrival], reports: Sequence[Report], clock_us: int) -> None:
         """Let everything happen up to the clock. Both in the order of their intake."""
         for order, arrival in enumerate(arrivals):
-            self.push(arrival.at_us, ARRIVED, (order,), arrival)
+            self.push(arrival.at_us, ARRIVED_AFTERWARDS if arrival.was_late else ARRIVED, (order,), arrival)
         # A late message was not there when a run judged the outcomes of its time.
         in_time = {(arrival.message_id, arrival.at_us) for arrival in arrivals if not arrival.was_late}
         for order, report in enumerate(reports):
