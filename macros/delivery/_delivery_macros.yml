@@ -103,6 +103,17 @@ macros:
       - name: ends_before
         type: string
         description: SQL for the number of sequence-ending actions that preceded its arrival.
+  - name: next_ingest
+    docs: {show: false}
+    description: SQL for the first ingest of the messages that land after a batch.
+    arguments:
+      - name: number
+        type: string
+        description: SQL for the batch's number.
+      - name: arrivals_to
+        type: string
+        description: SQL for the highest intake that the batch has read.
+
   - name: late_ingests
     docs: {show: false}
     description: A query for rebuilds, with one row per earlier run's clock (clock_us) and the first ingest after that run (from_ingest).

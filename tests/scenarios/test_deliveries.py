@@ -143,17 +143,18 @@ def draw(rng: random.Random, clocks: tuple[int, ...], ruleset: str, sequence_id:
 
 def at_one_time(clocks: tuple[int, ...], ruleset: str) -> Iterator[Drawn]:
     """Two messages arrive in one second, and their outcomes name that second: in one run, and in two."""
-    for second, arrives_in, reported_in in [
-        (7, 0, 0),
-        (clocks[0], 0, 0),
-        (40, 0, 1),
-        (40, 1, 0),
-        (clocks[0], 1, 0),
+    for second, arrive_in, reported_in in [
+        (7, (0, 0), 0),
+        (clocks[0], (0, 0), 0),
+        (40, (0, 0), 1),
+        (40, (1, 1), 0),
+        (clocks[0], (1, 1), 0),
+        (clocks[0], (0, 1), 0),
     ]:
         for first in ("delivered", "failed"):
-            name = f"{ruleset}_{first}_at{second}_{arrives_in}{reported_in}"
+            name = f"{ruleset}_{first}_at{second}_{sum(arrive_in)}{reported_in}"
             drawn = Drawn(ruleset, name, clocks, [[] for _ in clocks], [[] for _ in clocks])
-            for number, told in ((1, first), (2, "delivered")):
+            for number, told, arrives_in in zip((1, 2), (first, "delivered"), arrive_in, strict=True):
                 message_id = f"{name}-{number}"
                 drawn.arrivals[arrives_in].append(Message(message_id, number, second, number == 2))
                 drawn.reports[reported_in].append({"message_id": message_id, "outcome": told, "at": second})

@@ -118,7 +118,10 @@ final as (
             'arrived_us', stated_us, 'intake', intake, 'place', place
         ) as moment,
         coalesce(at_us > {{ batch.clock_us }}, false) as is_later,
-        {{ 'late.from_ingest' if batch.is_rebuild else 'cast(null as bigint)' }} as late_from_ingest,
+        coalesce(
+            {{ 'late.from_ingest' if batch.is_rebuild else 'null' }},
+            case when at_us = {{ batch.clock_us }} then {{ next_ingest(batch.number, batch.get('arrivals_to') | tojson) }} end
+        ) as late_from_ingest,
         case
             when repeat = 1 then {{ input_fault() }}
             else named_struct('reason', 'repeated_action_id', 'detail', 'another action has this id')

@@ -34,7 +34,7 @@ models:
         description: "Whether it is later than the clock."
       - name: late_from_ingest
         description: >
-          In a rebuild, if its time equals the clock of an earlier run, the first ingest of messages after that run. Otherwise null.
+          If its time equals the clock of a run, the first ingest of messages after that run. Otherwise null.
       - name: fault
         description: What is wrong with the input itself (reason, detail). Null if it is valid.
 

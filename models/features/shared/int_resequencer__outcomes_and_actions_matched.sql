@@ -114,13 +114,14 @@ found as (
 
 final as (
 
-    -- An outcome at the time its message arrives comes after all arrivals of that time, and before inputs that were reported late.
+    -- An outcome at the time its message arrives comes after the punctual arrivals of that time, and before all that lands late.
     select
         * except (fault, message, named_key, named_group, delivered_before, late_from_ingest, moment),
         case
             when message.arrival_moment > found.moment
                 then named_struct(
-                    'us', at_us, 'ingest', 4611686018427387903, 'arrived_us', found.moment.arrived_us, 'intake', intake, 'place', place
+                    'us', at_us, 'ingest', coalesce(late_from_ingest, 4611686018427387903), 'arrived_us', -9223372036854775808,
+                    'intake', intake, 'place', place
                 )
             else found.moment
         end as moment,
