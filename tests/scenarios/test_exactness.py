@@ -36,7 +36,9 @@ def rebuild_and_compare(project, population, clocks):
     assert not wrong, f"rebuilt, {len(wrong)} of {len(population)} sequences\n" + "\n".join(wrong[:5])
     # Room is judged at the clocks of runs, and a rebuild has only one.
     if all(sequence.ruleset.session_size is None for sequence in population):
-        assert rebuildable_contents(project) == before
+        after = rebuildable_contents(project)
+        # pytest would take minutes to explain a difference of whole tables.
+        assert not [(name, {*rows} ^ {*after[name]}) for name, rows in before.items() if rows != after[name]]
 
 
 def test_plain_sequences_agree_with_the_oracle(project):

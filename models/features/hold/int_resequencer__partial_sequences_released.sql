@@ -81,10 +81,15 @@ passing as (
 received as (
 
     -- A partially released message reveals the gaps below it, even if a lower last number is announced later.
+    -- Above those messages, the last number reveals the gaps.
     select
         * except (gap_seen_us),
         least(
-            gap_seen_us, min(case when leaves_in_part and kind = 'message' then arrival_moment.us end) over here_and_above
+            gap_seen_us,
+            coalesce(
+                min(case when leaves_in_part and kind = 'message' then arrival_moment.us end) over here_and_above,
+                case when is_behind and last.known_at < ends_at then last.known_at.us end
+            )
         ) as gap_seen_us,
         greatest(max(case when is_first_copy and position <= passed then position end) over whole_epoch, threshold) as received_up_to
     from passing
@@ -116,7 +121,7 @@ final as (
             when writes_state and last.known_at < ends_at and coalesce(last.position > received_up_to, last.position >= start_position)
                 then named_struct(
                     'range_start', coalesce(try_add(received_up_to, 1), start_position), 'range_end', last.position, 'state', 'skipped',
-                    'detected_us', last.known_at.us, 'blocking_us', cast(null as bigint)
+                    'detected_us', last.known_at.us, 'blocking_us', last.known_at.us
                 )
         end as tail
     from received
