@@ -41,6 +41,7 @@ models:
         data_type: timestamp
         description: >
           When the range began to block messages: all lower numbers were released, and a higher one had arrived. Null until then.
+          For a range that `partial_after` has skipped, it equals detected_at.
       - name: status
         data_type: string
         description: >
