@@ -35,9 +35,9 @@ BEGINNINGS = {
 def kill(victim: ProcessProject, beginning: str, times: int, delay: float, **settings: Any) -> None:
     """Kill a run, its Java too, so many seconds after it has said this so often."""
     process = victim.start("--log-level", "debug", *SELECTED, **settings)
+    line = BEGINNINGS[beginning].format(schema=victim.schema)
     for _ in range(times):
-        last = wait_for(process, BEGINNINGS[beginning].format(schema=victim.schema))
-    assert last, "it has ended by itself"
+        assert line in wait_for(process, line), "the run has ended before it was killed"
     # What it says meanwhile is read, or it would wait for that.
     end = Timer(delay, os.killpg, (process.pid, signal.SIGKILL))
     end.start()

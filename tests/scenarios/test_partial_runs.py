@@ -55,7 +55,7 @@ def test_runs_of_some_models(project: Project, undisturbed: list[Contents]) -> N
     land(project, 0)
     for selection in (
         "resequencer__arrivals",
-        "stg_resequencer__records int_resequencer__forwarded int_resequencer__routed",
+        "stg_resequencer__records int_resequencer__routed",
     ):
         project.run("--select", *selection.split(), **settings(0))
     project.run(**settings(0))

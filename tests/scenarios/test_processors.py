@@ -19,6 +19,7 @@ import pytest
 from deltalake import DeltaTable
 from pyspark.sql import SparkSession
 from tests.adapter.spark_home import connect_server
+from tests.oracle.examples import TIMES
 from tests.scenarios.lease_history import holder_at, turns, versions
 from tests.scenarios.process import ProcessProject
 from tests.scenarios.project import ROOT, Project, failure_text
@@ -375,8 +376,8 @@ def test_a_processor_is_killed_and_another_takes_over(tmp_path: Path) -> None:
 @pytest.mark.long(part="servers")
 @pytest.mark.usefixtures("lake")
 def test_processors_fight_over_sessions(tmp_path: Path) -> None:
-    with fight(tmp_path, 24, 60, seconds=60, pause=0.8) as lake:
-        assert_survives(lake, 24 * 60, kills=5)
+    with fight(tmp_path, 12 * TIMES, 60, seconds=60, pause=0.8) as lake:
+        assert_survives(lake, 12 * TIMES * 60, kills=5)
 
 
 @pytest.mark.long(part="servers")

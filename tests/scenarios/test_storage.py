@@ -19,7 +19,7 @@ def minute(number: int) -> str:
     return f"2026-06-01T00:{number:02}:00Z"
 
 
-def land_minute(projects: list[Project], number: int) -> None:
+def land_minute(project: Project, number: int) -> None:
     """One minute: a sequence that never ends and always loses some, one that ends, and a bad record."""
     endless = [
         {"sequence_id": "endless", "sequence_number": 10 * number + n, "arrived_at": f"2026-06-01T00:{number:02}:{n:02}Z"}
@@ -30,16 +30,16 @@ def land_minute(projects: list[Project], number: int) -> None:
          "arrived_at": f"2026-06-01T00:{number:02}:{20 + n}Z"}
         for n in (1, 2)
     ]  # fmt: skip
-    for project in projects:
-        project.land(f"{number:03}.json", [*endless, *ended, "not json"])
+    project.land(f"{number:03}.json", [*endless, *ended, "not json"])
 
 
 @pytest.mark.long(part="histories")
 def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
     tidied, plain = new_project(), new_project()
+    plain.landing = tidied.landing
     tidied.leaves_out = plain.leaves_out = []
     for number in range(7):
-        land_minute([tidied, plain], number)
+        land_minute(tidied, number)
         clock = minute(number + 1)
         # The fourth batch ends before it tidies.
         tidies = {"tidy_every": 1000 if number == 3 else 2, "keep_versions": "0s"}
@@ -73,7 +73,7 @@ def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
 def test_what_is_older_than_retain_is_forgotten(project: Project) -> None:
     settings = {"rulesets": RULESETS, "tidy_every": 2, "keep_versions": "0s", "retain": "1m"}
     for number in range(6):
-        land_minute([project], number)
+        land_minute(project, number)
         run = project.run_again if number else project.run
         run(as_of=minute(number + 1), **settings)
     remembered = project.query("select min(batch_id), max(batch_id) from {s}.resequencer__released")[0]
