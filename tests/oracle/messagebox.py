@@ -602,10 +602,7 @@ class MessageBox:
         has_line = instance.name in self.lines.values() or any(
             one[2] == instance.name for one in self.listening
         )
-        # An earlier message with the same id had an instance of the same name.
-        messages = [
-            r for r in self.references if r.instance == instance.name and r.routed_at >= instance.created_at
-        ]
+        messages = [r for r in self.references if r.instance == instance.name]
         if not has_line and len(messages) == 1 and instance.name.startswith(f"{messages[0].message_id}/"):
             self._end(instance, at)
 

@@ -412,20 +412,16 @@ def test_outcomes_are_of_the_subscription_and_message_that_they_name(project: Pr
     for name, records in reports.items():
         at = moment(12 if name == "deliveries" else 13)
         box.report(name, "1.json", *({**one, "at": at} for one in records))
-    # One message x is delivered and one is terminated, so their id is free again.
-    project.land("2.json", [{"message_id": "x", "arrived_at": moment(14), "properties": {"t": "x"}}])
-    box.report("deliveries", "2.json", {"message_id": "x", "outcome": "delivered", "at": moment(15)})
     for arguments in ((), ("--full-refresh",)):
         project.run(*STORED_MODELS, *arguments, as_of=moment(20))
         assert waiting() == [("o2", "m2")]
         rejected = project.query("select message_id, reason from {s}.resequencer__rejected_inputs")
         assert [(row["message_id"], row["reason"]) for row in rejected] == [("x", "ambiguous_message")]
     history = project.query("select * from {s}.resequencer__instance_history where state in (128, 512)")
-    assert {(row["instance_uid"], row["state"], row["changed_by"]) for row in history} > {
+    assert {(row["instance_uid"], row["state"], row["changed_by"]) for row in history} == {
         (first["instance_uid"], 512, "delivery"),
         (second["instance_uid"], 128, "end"),
     }
-    assert sorted(row["state"] for row in history) == [128, 512, 512]
     project.test("--select", "resequencer__actions_applied", as_of=moment(20))
 
 

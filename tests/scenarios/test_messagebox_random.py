@@ -72,16 +72,6 @@ TOLD_TWICE = (
     ),
     Run(15, (sub("a", {}),), (), (FAILED,)),
 )
-# An id is used again after its delivery: in the same run, and in the next.
-ID_REUSED = tuple(
-    Run(
-        clock,
-        (sub("a", {}),),
-        tuple(m("m", at) for at in arrivals),
-        tuple(Report(at + 1, outcome="delivered", message_id="m") for at in arrivals),
-    )
-    for clock, arrivals in ((10, (1, 5)), (15, (12,)))
-)
 
 
 def case_of(example: str) -> str:
@@ -90,7 +80,7 @@ def case_of(example: str) -> str:
 
 def test_worked_examples(project: Project) -> None:
     """All of them in one lake, beside 200 random cases."""
-    examples = [*(one.runs for one in EXAMPLES), (MANY_KINDS,), TOLD_TWICE, ID_REUSED]
+    examples = [*(one.runs for one in EXAMPLES), (MANY_KINDS,), TOLD_TWICE]
     runs = together(
         united([at_common_clocks(in_two_runs(runs)) for runs in examples], first=EXAMPLES_FROM),
         at_common_clocks(crowd(0, EXAMPLES_FROM, TWO_RUNS)),

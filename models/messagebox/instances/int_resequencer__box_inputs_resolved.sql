@@ -106,62 +106,20 @@ called as (
 
 ),
 
-terminations as (
+meant as (
 
+    -- One row per outcome, with its candidate references.
     select
-        component,
-        collect_list(at) as terminated_at
-    from acted
-    where action = 'terminate'
-    group by component
-
-),
-
-candidates as (
-
-    -- One row per outcome and reference that it may mean. Only a message with a reused id can have a newer one.
-    select
-        called.*,
-        outcomes.intake as outcome_intake,
-        outcomes.place as outcome_place,
-        outcomes.at as outcome_at,
-        outcomes.record.outcome = 'delivered'
-        and (called.routed_with = 1 or coalesce(outcomes.record.subscription, outcomes.record.instance_uid) is not null) as delivers,
-        exists(terminations.terminated_at, one -> one < outcomes.at and coalesce(one > called.at, true)) as was_terminated,
-        struct(called.intake, called.place) = first(struct(called.intake, called.place)) over (
-            partition by outcomes.intake, outcomes.place order by called.at desc, called.intake desc, called.place desc
-        ) as is_newest
+        outcomes.intake,
+        outcomes.place,
+        collect_set(struct(called.intake, called.place, called.counts_as)) as found,
+        collect_set(struct(called.intake, called.place, called.subscription, called.component)) as places,
+        max(called.routed_with) as routed_with
     from outcomes
     inner join called on outcomes.message = called.message and (called.at is null or outcomes.at > called.at)
     left join named on outcomes.record.instance_uid = named.instance_uid
-    left join terminations on called.component = terminations.component
     where coalesce(outcomes.record.subscription = called.subscription, true) and coalesce(named.component = called.component, true)
-
-),
-
-settled as (
-
-    select
-        *,
-        was_terminated or max(delivers and is_newest) over (
-            partition by intake, place, subscription, component order by outcome_at rows between unbounded preceding and 1 preceding
-        ) as was_settled
-    from candidates
-
-),
-
-meant as (
-
-    -- One row per outcome, with its candidate references. A settled message leaves its id to a newer one, as it does between batches.
-    select
-        outcome_intake,
-        outcome_place,
-        collect_set(struct(intake, place, counts_as)) as found,
-        collect_set(struct(intake, place, subscription, component)) as places,
-        max(routed_with) as routed_with
-    from settled
-    where is_newest or was_settled is distinct from true
-    group by outcome_intake, outcome_place
+    group by outcomes.intake, outcomes.place
 
 ),
 
@@ -206,7 +164,7 @@ final as (
             when meant_at.component is null then 'no_attempt'
         end as problem
     from outcomes
-    left join meant on outcomes.intake = meant.outcome_intake and outcomes.place = meant.outcome_place
+    left join meant on outcomes.intake = meant.intake and outcomes.place = meant.place
     left join named on outcomes.record.instance_uid = named.instance_uid
         lateral view outer inline(case when size(meant.found) = 1 then meant.places end) meant_at as intake, place, subscription, component
 
