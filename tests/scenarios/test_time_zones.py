@@ -71,7 +71,9 @@ def test_json(zones: dict[str, Project]) -> None:
         zones, as_of="2026-11-01T06:10:00", columns={"body": "cast(unix_micros(sent) as string)"}
     )
     assert len(held["released"]) == 10
-    assert any("the end of its bake time, at 2026-11-01 06:15:00.000000 UTC" in row for row in held["pending"])
+    assert any(
+        "the end of its bake time, at 2026-11-01 06:15:00.000000 UTC" in row for row in held["pending"]
+    )
     assert any("has reached 2026-11-01 06:30:00.000000 UTC" in row for row in held["pending"])
     # No clock in New York has shown 02:00.
     times = zones["UTC"].query(
