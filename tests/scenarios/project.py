@@ -188,6 +188,10 @@ class Project:
         assert result.success, failure_text(result)
         return result
 
+    def run_for(self, *views: str, **variables: Any) -> dbtRunnerResult:
+        """A `dbt run` of only what these models need. They are named without `resequencer__`."""
+        return self.run("--select", *(f"+resequencer__{view}" for view in views), **variables)
+
     def run_again(self, *arguments: str, **variables: Any) -> dbtRunnerResult:
         """A `dbt run` of what stores something: views stand as they are, but those that read settings that differ."""
         settings = self._settings(variables)

@@ -68,7 +68,7 @@ def test_each_row_is_read_once(project: Project) -> None:
     create(project)
     # One partition lags far behind the other.
     insert(project, row(0, 1001), row(0, 1000), row(1, 5))
-    project.run(as_of=AFTER)
+    project.run_for("released", "pending", "missed_rows", as_of=AFTER)
     # What arrived at one moment stands in the order of the cursor.
     released = project.query(
         "select message_id from {s}.resequencer__released where sequence_id = 's0' order by release_position"

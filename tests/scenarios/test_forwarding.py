@@ -85,7 +85,7 @@ def forwarded(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
     )
     project.land("Topic4.json", [message("nobody", 1, 5, "none"), message("somebody", 1, 5)])
     project.land("Topic5.json", [message("other", 1, 5, **order)])
-    project.run(as_of="2026-03-01T10:01:00Z")
+    project.run_for("released", "failure", "forwarded", as_of="2026-03-01T10:01:00Z")
     return project
 
 

@@ -62,11 +62,11 @@ def test_one_hostile_value_touches_no_other_record(project: Project) -> None:
     check(project, len(lines), good)
     more, others = landing(2)
     project.land("part-2.json", more)
-    project.run(as_of=AFTER)
+    project.run_for("ledger", as_of=AFTER)
     check(project, len(lines) + len(more), good | others)
 
     before = sorted(project.query(VERDICTS))
-    project.run("--full-refresh", as_of=AFTER, compile_from=1_000_000)
+    project.run("--full-refresh", "--select", "+resequencer__ledger", as_of=AFTER, compile_from=1_000_000)
     assert sorted(project.query(VERDICTS)) == before
     assert project.query("select * from {s}.resequencer__format_errors") == []
 

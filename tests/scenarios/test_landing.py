@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
@@ -184,16 +183,7 @@ def test_each_file_once_with_odd_names_and_fields_that_come_and_go(project: Proj
 
 
 @pytest.mark.usefixtures("verdicts_only")
-def test_an_empty_lake(project: Project) -> None:
-    project.run(as_of=AFTER)
-    assert project.verdict_counts() == {}
-    project.land("a.json", [message(1, 0)])
-    project.run_again(as_of=AFTER)
-    assert project.verdict_counts() == {"released": 1}
-
-
-@pytest.mark.usefixtures("verdicts_only")
-def test_nothing_in_a_text_is_ever_executed(project: Project, tmp_path: Path) -> None:
+def test_a_lake_starts_empty_and_no_text_is_ever_executed(project: Project) -> None:
     nasty = [
         "'; drop table x; --",
         "{{ 1/0 }}",
@@ -206,11 +196,13 @@ def test_nothing_in_a_text_is_ever_executed(project: Project, tmp_path: Path) ->
     records = [
         message(1, 0, sequence=text, body=text, message_type=text, properties={text: text}) for text in nasty
     ]
+    project.variables["rulesets"] = [
+        {"name": "all", "match": {"not_properties": [{text: "^no$"} for text in nasty[:5]]}}
+    ]
+    project.run(as_of=AFTER)
+    assert project.verdict_counts() == {}
     project.land("nasty.json", list(records))
-    project.run(
-        as_of=AFTER,
-        rulesets=[{"name": "all", "match": {"not_properties": [{text: "^no$"} for text in nasty[:5]]}}],
-    )
+    project.run_again(as_of=AFTER)
     rows = project.query("select sequence_id, body, message_type, properties from {s}.resequencer__released")
     assert sorted(row["sequence_id"] for row in rows) == sorted(nasty)
     assert all(

@@ -247,20 +247,13 @@ def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -
     return {row["message_id"] for row in json.loads(printed[printed.index("{\n") :])["show"]}
 
 
-@pytest.mark.usefixtures("verdicts_only")
 def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None:
     """What a table's commits have added is known at any depth; files that only move, or are written again, add nothing."""
     create(project, "bigint")
     insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 100)), ("null", "nowhere", 2, DAY_ONE))
     with project.heard() as first:
-        project.run(as_of=said(DAY_ONE + HOUR))
+        project.run_for("ledger", "missed_rows", as_of=said(DAY_ONE + HOUR))
     missed = "select cursor, count from {s}.resequencer__missed_rows order by cursor"
-    project.query("update {s}.events set sequence_number = 7 where message_id = 'm-1'")
-    project.query("optimize {s}.events")
-    insert(project, ("101", "m-101", 101, DAY_ONE))
-    project.run_again(as_of=said(DAY_ONE + 2 * HOUR))
-    assert project.query(missed) == []
-
     insert(project, ("50", "late", 50, DAY_ONE), ("50", "late", 50, DAY_ONE), ("102", "m-102", 102, DAY_ONE))
     with project.heard() as told:
         project.run_again(as_of=said(DAY_ONE + 3 * HOUR))
@@ -272,14 +265,15 @@ def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None
     # Every run tells of a row without a cursor.
     for lines in (first, told):
         assert any("1 rows of" in line and "position is null" in line for line in lines)
-    # Once.
+    # The next run does not count them again, nor the rows of rewritten files.
+    project.query("update {s}.events set sequence_number = 7 where message_id = 'm-1'")
+    project.query("optimize {s}.events")
     insert(project, ("103", "m-103", 103, DAY_ONE))
     project.run_again(as_of=said(DAY_ONE + 4 * HOUR))
     assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
 
 
 @pytest.mark.parametrize("by", [None, pytest.param("sequence_id", marks=pytest.mark.long(part="histories"))])
-@pytest.mark.usefixtures("verdicts_only")
 def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Project, by: str | None) -> None:
     """Spark holds times beyond the years 1 to 9999; such a row would be new for ever, or a repeat of itself."""
     create(project, "timestamp")
@@ -290,6 +284,6 @@ def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Projec
         insert(project, (f"timestamp_micros({micros})", name, 2, DAY_ONE))
     for run in (1, 2):
         with project.heard() as told:
-            (project.run if run == 1 else project.run_again)(as_of=said(DAY_ONE + run * HOUR))
+            project.run_for("ledger", as_of=said(DAY_ONE + run * HOUR))
         assert any("2 rows of" in line and "outside of the years 1 to 9999" in line for line in told)
         assert set(messages(project)) == {"m-1"}

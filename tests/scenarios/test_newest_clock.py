@@ -37,7 +37,8 @@ def clock(project: Project) -> str:
 
 def test_the_clock_is_the_newest_arrival_that_has_landed(project: Project) -> None:
     settings: dict[str, Any] = {"as_of": "newest", "rulesets": RULESETS}
-    project.run(**settings)  # nothing has landed: nothing is due, and any history may follow
+    # Nothing has landed, so nothing is due, and any history may follow.
+    project.run_for("released", "bypass", "pending", **settings)
     project.land("1.json", [message(2, "10:00:00"), message(1, "10:00:05"), message(3, "10:00:08")])
     project.run_again(**settings)
     assert clock(project) == "2024-05-01 10:00:08"
@@ -67,7 +68,5 @@ def test_the_clock_is_the_newest_arrival_that_has_landed(project: Project) -> No
     assert verdicts(project) == wanted
     # All of it in one load, on a lake of its own.
     project.schema += "_at_once"
-    project.run(
-        "--select", "+resequencer__released", "resequencer__bypass", "resequencer__pending", **settings
-    )
+    project.run_for("released", "bypass", "pending", **settings)
     assert verdicts(project) == wanted
