@@ -156,11 +156,13 @@ else
 endif
 
 # tests/README.md describes the parts. TIMES=5 makes populations and soaks five times as large.
-PART ?= mutants ordering routing oracle inputs kills servers histories messagebox
+PARTS := mutants ordering routing oracle inputs kills servers histories messagebox
+PART ?= $(PARTS)
 TIMES ?= 1
 # pytest exits with 5 if it has selected no test. With ARGS that is no failure of a part.
 NONE_SELECTED = [ $$? = 5 -a -n "$(if $(value ARGS),yes)" ]
 test-long: tools browser broker ## Run the tests that CI leaves out, part by part. PART=mutants runs one part.
+	$(if $(filter-out $(PARTS),$(PART)),$(error PART must be among: $(PARTS)))
 	@for part in $(PART); do \
 		echo "Part $$part"; \
 		if [ $$part = oracle ]; then \

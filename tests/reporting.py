@@ -21,6 +21,15 @@ def pytest_runtest_makereport():
     report = yield
     # The report takes the number from a worker to the process that prints the summary.
     report.dbt_runs, _uncounted_runs = _uncounted_runs, 0
+    return without_skip(report)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report():
+    return without_skip((yield))
+
+
+def without_skip(report):
     if report.skipped and os.environ.get("CI") and not hasattr(report, "wasxfail"):
         report.outcome, report.longrepr = "failed", f"In CI a skipped test fails. {report.longrepr[2]}"
     return report

@@ -20,13 +20,23 @@ def test_skips():
 """
 
 
+def run_pytest(folder, tests, ci):
+    (folder / "test_two.py").write_text(tests)
+    environment = {**os.environ, "CI": ci, "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    return subprocess.run(
+        [sys.executable, "-m", "pytest", "-p", "tests.reporting"], cwd=folder, env=environment, capture_output=True, text=True, check=False,
+    )  # fmt: skip
+
+
 @pytest.mark.parametrize(("ci", "exit_code", "said"), [("", 0, "1 skipped"), ("true", 1, "fails. Skipped: no browser")])  # fmt: skip
 def test_a_skip_fails_in_ci_only(tmp_path, ci, exit_code, said):
-    (tmp_path / "test_two.py").write_text(TESTS)
-    environment = {**os.environ, "CI": ci, "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    done = subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "tests.reporting"], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False,
-    )  # fmt: skip
+    done = run_pytest(tmp_path, TESTS, ci)
     assert done.returncode == exit_code, done.stdout
     assert said in done.stdout
     assert "3 test_two.py" in done.stdout
+
+
+def test_a_skipped_file_fails_in_ci(tmp_path):
+    done = run_pytest(tmp_path, "import pytest; pytest.importorskip('no_such_package')", "true")
+    assert done.returncode == pytest.ExitCode.INTERRUPTED
+    assert "In CI a skipped test fails" in done.stdout
