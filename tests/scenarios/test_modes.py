@@ -100,6 +100,18 @@ def test_a_sequence_that_is_held_whole(seen):
     assert seen.released() == [(1, 9), (2, 9), (3, 9)]
 
 
+@Scenario(
+    {"r": {"hold": "whole_sequence", "partial_after": "10s"}},
+    [message(1, 1, sequence_total=5), message(4, 30)],
+)
+def test_a_range_that_partial_after_skipped_keeps_its_times_when_split(seen):
+    """The total shows at second 1 that 2 to 5 are missing. They are skipped at 11, and 4 comes a run later."""
+    assert seen.rows("missing_ranges", "range_start, range_end, detected_at, blocking_since") == [
+        (2, 3, 1, 1),
+        (5, 5, 1, 1),
+    ]
+
+
 # Rule A bakes, and rule C claims.
 BAKED = {"key_type": "long", "bake_time": "40s", "order_group": "node", "id": "##mid##"}
 CLAIMS = {"A": BAKED, "C": BAKED | {"type": "claim", "time_to_live": "100s"}}
