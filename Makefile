@@ -107,7 +107,7 @@ lint-changed: tools
 lint-compiled: tools
 	RESEQUENCER_HOME=target/lake/compiled $(BIN)/python -m lint.compiled
 
-lint-rest: tools
+lint-rest: tools ## Run only the quick checks: ruff, mypy and the structure.
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
 	$(BIN)/python -m lint.structure
@@ -115,7 +115,7 @@ lint-rest: tools
 
 LARGE_PAGES := -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
 
-build: tools
+build: tools ## Run dbt build with all features, unit tests and data tests, on a temporary lake.
 	@home=$$(mktemp -d) && trap 'rm -rf "$$home"' EXIT && echo "dbt build, on a new lake in $$home" && \
 		RESEQUENCER_SHUFFLE_PARTITIONS=2 \
 		RESEQUENCER_JAVA_OPTIONS="$$($(BIN)/python -m tests.java)" RESEQUENCER_DRIVER_MEMORY=6g \
@@ -161,8 +161,9 @@ PART ?= $(PARTS)
 TIMES ?= 1
 # pytest exits with 5 if it has selected no test. With ARGS that is no failure of a part.
 NONE_SELECTED = [ $$? = 5 -a -n "$(if $(value ARGS),yes)" ]
-test-long: tools browser broker ## Run the tests that CI leaves out, part by part. PART=mutants runs one part.
+test-long: tools ## Run the tests that CI leaves out, part by part. PART=mutants runs one part.
 	$(if $(filter-out $(PARTS),$(PART)),$(error PART must be among: $(PARTS)))
+	@$(MAKE) --no-print-directory browser broker
 	@for part in $(PART); do \
 		echo "Part $$part"; \
 		if [ $$part = oracle ]; then \

@@ -34,7 +34,7 @@ models:
         description: How many numbers the range has. Null with previous, because those keys are not consecutive.
       - name: detected_at
         data_type: timestamp
-        description: Effective arrival of the first message above the range, or of the announcement of the last number (UTC).
+        description: Effective arrival of the message that revealed the range, by a higher number or by announcing the last one (UTC).
         data_tests:
           - not_null
       - name: blocking_since
@@ -45,7 +45,7 @@ models:
       - name: status
         data_type: string
         description: >
-          open: the numbers are still awaited. skipped: they were given up after the bake time, and are late if they arrive. filled:
+          open: the numbers are still awaited. skipped: they were given up, as after the bake time, and are late if they arrive. filled:
           the sender declared that they will never arrive. stood_in: placeholders were released for them.
         data_tests:
           - not_null
