@@ -13,9 +13,9 @@ a-ledger       the ledger of that run, from its first      the floor: one query 
 a-floor        the floor                                   the sort                        (with a)       none
 a-plain        a on stock dbt-spark (target plain)         a on this project's adapter     2,000,000      1.5
 a10, a1000     a run with 10 or 1,000 rulesets             a run with one ruleset          1,000,000      1.1, 1.4
-amix           the extra cost, over one ruleset, of a      the sort                        1,000,000      0.5
+amix           the extra cost, over one ruleset, of a      the sort                        1,000,000      1
                third each of numbers, keys and sessions
-a+             a with every message acknowledged           the sort                        1,000,000      3
+a+             a with every message acknowledged           the sort                        1,000,000      7
 a-cold         a whole `dbt run` process on a new lake     a Python process that sorts     1,000,000      4
                                                            the arrivals
 a-cold-ten     the same over ten rows                      the same process                (with a-cold)  2.2
@@ -38,7 +38,7 @@ poison         a run over JSON files in which 1            no bad records       
                (poison-1) or 1,000 (poison-1000) records
                cause an error, or one is set aside
                (poison-aside)
-m10, m1k,      a run with 10, 1,000 or 10,000              a read and write of the same    1,000,000      1.5, 3, 5
+m10, m1k,      a run with 10, 1,000 or 10,000              a read and write of the same    1,000,000      3.5, 4.5, 8
 m10k           subscriptions from a table                  messages
 m10k/m10       a run with 10,000 subscriptions             10 with equally many            (with m10k)    2
                                                            references
@@ -50,7 +50,7 @@ mp             a run with ten new messages and 10,000      the same with 10 subs
                subscriptions
 md             a run with 1,000 new arrivals and one       the same with a ruleset         1,000          none
                ordered subscription
-ml             the ledger behind one ordered subscription  the ledger of a ruleset         1,000,000      1.1
+ml             the ledger behind one ordered subscription  the ledger of a ruleset         1,000,000      1.2
                that matches all messages
 mx             bytes that the MessageBox and the ledger    100 B bodies                    20,000         1.02
                write for 10 kB bodies

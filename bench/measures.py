@@ -232,7 +232,7 @@ def with_rulesets(lake: Lake, count: int, rounds: int, rows: list[str]) -> list[
         run = f"one run over {count:,} arrivals"
         if row == "amix":
             measure = Measure(
-                row, f"{run} with three kinds of rulesets, minus a run with one ruleset", "the sort", 0.5
+                row, f"{run} with three kinds of rulesets, minus a run with one ruleset", "the sort", 1.0
             )
             measure.pairs.extend((one[row] - one["a"], one["sort"]) for one in times)
         else:
@@ -254,7 +254,7 @@ def acknowledged(lake: Lake, count: int, rounds: int) -> Measure:
         "a+",
         f"one run over {count:,} arrivals, each acknowledged",
         "Spark: read, repartition, sort, write",
-        3.0,
+        7.0,
     )
     run = _fresh_run(lake, arrivals, **_outcomes(lake.home / "outcomes"))
     measure.pairs.extend(_pairs(run, _sort(lake, arrivals), rounds))

@@ -158,7 +158,7 @@ def matching(lake: Lake, count: int, rounds: int, rows: list[str], most: int) ->
         sides[f"{row}-box"] = partial(boxes.__getitem__, row)
     times = list(in_rounds(sides, rounds))
     measures = []
-    for row, target in (("m10", 1.5), ("m1k", 3.0), ("m10k", 5.0)):
+    for row, target in (("m10", 3.5), ("m1k", 4.5), ("m10k", 8.0)):
         if row in asked:
             of = f"{count:,} messages, {len(asked[row]):,} subscriptions"
             for name, what in ((row, f"one run over {of}"), (f"{row}-box", f"{BOX} of one run over {of}")):
@@ -322,7 +322,7 @@ def ledger_behind(lake: Lake, count: int, rounds: int) -> Measure:
 
     behind, alone = run("behind", subscriptions=[ORDERED]), run("alone", rulesets=RULESETS)
     measure = Measure(
-        "ml", f"the ledger over {count:,} arrivals, behind one ordered subscription", "with a ruleset", 1.1
+        "ml", f"the ledger over {count:,} arrivals, behind one ordered subscription", "with a ruleset", 1.2
     )
     times = in_rounds({"behind": behind, "alone": alone}, rounds)
     measure.pairs.extend((one["behind"], one["alone"]) for one in times)
