@@ -287,3 +287,10 @@ def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Projec
             project.run_for("ledger", as_of=said(DAY_ONE + run * HOUR))
         assert any("2 rows of" in line and "outside of the years 1 to 9999" in line for line in told)
         assert set(messages(project)) == {"m-1"}
+
+
+def test_a_cursor_without_a_time_zone(project):
+    create(project, "timestamp_ntz")
+    insert(project, ("timestamp_ntz'2026-01-01 00:00:00'", "m-1", 1, DAY_ONE))
+    project.run_for("ledger", as_of=said(DAY_ONE + HOUR))
+    assert messages(project) == {"m-1": [DAY_ONE]}

@@ -5,7 +5,8 @@
     Marks the rows of an existing table that a batch found at or below the cursor of the run before it. Identical rows cannot be
     told apart, so only their count matters.
 -#}
-{%- set batch = current_batch() %}
+{#- dbt compiles this step even for a batch that does not look back. Its range is then empty. -#}
+{%- set batch = dict({'lowest': 1, 'highest': 0, 'again_from': 1, 'since': 0, 'missed_by': 0, 'has_finds': false}, **current_batch()) %}
 
 with routed as (
 
