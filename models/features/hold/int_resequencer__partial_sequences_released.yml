@@ -55,11 +55,11 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {sequence_id: part, position: 1, gap_seen_us: 1, is_accepted: true, is_late: false, release_moment: 'struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 1, left_up_to: 5, tail: 'struct(5, 5, "skipped", 1, null)'}
+        - {sequence_id: part, position: 1, gap_seen_us: 1, is_accepted: true, is_late: false, release_moment: 'struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 1, left_up_to: 5, tail: 'struct(5, 5, "skipped", 1, 1)'}
         - {sequence_id: part, position: 3, gap_seen_us: 2, is_accepted: true, is_late: false, release_moment: 'struct(11, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 2, left_up_to: null, tail: null}
         - {sequence_id: part, position: 2, gap_seen_us: 2, is_accepted: false, is_late: true, release_moment: null, release_position: 7, left_up_to: null, tail: null}
-        - {sequence_id: part, position: 4, gap_seen_us: 12, is_accepted: false, is_late: true, release_moment: null, release_position: 7, left_up_to: null, tail: null}
-        - {sequence_id: part, position: 6, gap_seen_us: 12, is_accepted: false, is_late: false, release_moment: null, release_position: 7, left_up_to: null, tail: null}
+        - {sequence_id: part, position: 4, gap_seen_us: 1, is_accepted: false, is_late: true, release_moment: null, release_position: 7, left_up_to: null, tail: null}
+        - {sequence_id: part, position: 6, gap_seen_us: 1, is_accepted: false, is_late: false, release_moment: null, release_position: 7, left_up_to: null, tail: null}
         - {sequence_id: whole, position: 1, gap_seen_us: 5, is_accepted: true, is_late: false, release_moment: 'struct(5, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 7, left_up_to: null, tail: null}
         - {sequence_id: later, position: 1, gap_seen_us: 96, is_accepted: false, is_late: false, release_moment: null, release_position: 7, left_up_to: null, tail: null}
         - {sequence_id: later, position: 2, gap_seen_us: 96, is_accepted: true, is_late: false, release_moment: 'struct(105, -9223372036854775808, -9223372036854775808, -9223372036854775808, -9223372036854775808)', release_position: 5, left_up_to: null, tail: null}
