@@ -60,6 +60,9 @@ class GroupScheduling(LoadScopeScheduling):
     """xdist's own `loadgroup` has no effect with this pytest, because it cannot change the ids of tests."""
 
     def _split_scope(self, nodeid: str) -> str:
+        # These share no fixture, and one worker would need over an hour for them.
+        if "::test_a_large_population" in nodeid:
+            return nodeid
         return group_of(self.config.rootpath / nodeid.partition("::")[0])
 
 
