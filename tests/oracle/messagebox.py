@@ -503,6 +503,8 @@ class MessageBox:
             return "unknown_message"
         if len({(reference.message_id, reference.subscription) for reference in found}) > 1:
             return "ambiguous_message"
+        if len({reference.routed_at for reference in found if reference.where != "done"}) > 1:
+            return "ambiguous_message"  # two open messages have this id
         # Of an instance subscription, all that are waiting, unless the instance is named.
         queued = [reference for reference in found if reference.where == "Q"]
         for reference in queued:
@@ -602,7 +604,9 @@ class MessageBox:
         has_line = instance.name in self.lines.values() or any(
             one[2] == instance.name for one in self.listening
         )
-        messages = [r for r in self.references if r.instance == instance.name]
+        messages = [
+            r for r in self.references if r.instance == instance.name and r.routed_at >= instance.created_at
+        ]
         if not has_line and len(messages) == 1 and instance.name.startswith(f"{messages[0].message_id}/"):
             self._end(instance, at)
 
