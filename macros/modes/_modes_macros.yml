@@ -6,54 +6,6 @@ macros:
     description: >-
       The algorithms that the rulesets need, of contiguous, linked, sorted and sessions. Entries that are not ordered go through the
       first.
-  - name: less_the_covered
-    docs: {show: false}
-    description: SQL that removes a range of numbers from skipped ranges.
-    arguments:
-      - name: ranges
-        type: string
-        description: SQL for the ranges, an array of skipped_range.
-      - name: first
-        type: string
-        description: SQL for the first number.
-      - name: last
-        type: string
-        description: SQL for the last number.
-  - name: count_of_covered
-    docs: {show: false}
-    description: SQL for how many numbers of a range are in skipped ranges.
-    arguments:
-      - name: ranges
-        type: string
-        description: SQL for the ranges, an array of skipped_range.
-      - name: first
-        type: string
-        description: SQL for the first number.
-      - name: last
-        type: string
-        description: SQL for the last number.
-  - name: with_finding
-    docs: {show: false}
-    description: SQL that appends a finding in the fold of int_resequencer__links_folded.
-    arguments:
-      - name: findings
-        type: string
-        description: SQL for its findings so far.
-      - name: message
-        type: string
-        description: SQL for the message (row linked_message).
-      - name: ready_moment
-        type: string
-        description: SQL for the moment at which it is ready. Null if it is not ready.
-      - name: reason
-        type: string
-        description: SQL for the reason why it is bypassed. Null if it is not bypassed.
-      - name: settles
-        type: string
-        description: SQL for how many numbers it settles.
-      - name: was_held
-        type: string
-        description: "SQL condition: it was held before it was bypassed."
   - name: as_held
     docs: {show: false}
     description: SQL for a waiting message or filled number (row held) in the fold of int_resequencer__restarts_folded.
@@ -148,3 +100,10 @@ macros:
       - name: fields
         type: any
         description: "The names of all fields of the struct, in order."
+  - name: cut_into_pieces
+    docs: {show: false}
+    description: "A query with one row per span of numbers and piece of it. No span begins or ends within a piece."
+    arguments:
+      - name: spans
+        type: string
+        description: "Name of the relation with the spans."

@@ -23,10 +23,6 @@
         'suspension': {'from_position': 'bigint', 'below_position': 'bigint'},
         'resumed': {'arrival_moment': '{moment}', 'from_position': 'bigint', 'since_us': 'bigint'},
         'reached': {'threshold': 'bigint', 'suspension': '{suspension}'},
-        'linked_message': {
-            'first': 'bigint', 'arrival_moment': '{moment}', 'position': 'bigint', 'needs': 'bigint', 'deadline_us': 'bigint',
-            'body_hash': 'bigint'
-        },
         'claim': {'id': 'string', 'is_claim': 'boolean'},
         'skipped_range': {
             'range_start': 'bigint', 'range_end': 'bigint', 'state': 'string', 'detected_us': 'bigint', 'blocking_us': 'bigint'
@@ -106,14 +102,6 @@
             'linked_by': 'string', 'first': 'bigint', 'needs': 'bigint', 'reason': 'string', 'settles': 'bigint', 'covers': 'bigint',
             'was_held': 'boolean',
             'ranges': 'array<{skipped_range}>',
-        },
-        'finding': {
-            'arrival_moment': '{moment}', 'ready_moment': '{moment}', 'reason': 'string', 'settles': 'bigint', 'was_held': 'boolean'
-        },
-        'linked': {
-            'threshold': 'bigint', 'threshold_us': 'bigint', 'follows_to': 'bigint', 'held': 'array<{linked_message}>',
-            'ranges': 'array<{skipped_range}>',
-            'findings': 'array<{finding}>', 'by_clock': 'array<{skipped_range}>',
         },
         'extras': {
             'state': '{sequence_state}', 'skipped': '{skipped_range}', 'last_key_value': '{key_value}', 'claim': '{claim}',

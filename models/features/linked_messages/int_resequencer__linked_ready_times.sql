@@ -1,12 +1,12 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
 
-{#- Joins the results of links_folded back to each linked message (span_to, previous). -#}
+{#- Gives each linked message (span_to, previous) its ready time, or the reason why it is bypassed. -#}
 {%- set link_changes %}
     reason as reason,
     settles as settles,
     covers as covers,
     was_held as was_held,
-    case when writes_state then by_clock end as ranges
+    case when writes_state then coalesce(by_clock, array()) end as ranges
 {% endset %}
 with entries as (
 
@@ -21,30 +21,60 @@ batch as (
 
 ),
 
-findings as (
+filled as (
+
+    -- One row per message that covers skipped numbers, with how many of them were missed.
+    select
+        sequence_hash,
+        epoch,
+        filled_by,
+        sum(if(skipped.state = 'unasked', 0, skipped.range_end - skipped.range_start + 1)) as numbers
+    from {{ ref('int_resequencer__link_gaps') }}
+    where filled_by is not null
+    group by sequence_hash, epoch, filled_by
+
+),
+
+missing as (
 
     select
         sequence_hash,
         epoch,
-        one.*
-    from {{ ref('int_resequencer__links_folded') }}
-        lateral view explode(found.findings) findings_ as one
+        sort_array(collect_list(skipped)) as by_clock
+    from {{ ref('int_resequencer__link_gaps') }}
+    where filled_by is null
+    group by sequence_hash, epoch
+
+),
+
+findings as (
+
+    select
+        taken.sequence_hash, taken.epoch, taken.arrival_moment, taken.ready_moment,
+        taken.is_covered as was_held,
+        case
+            when taken.is_behind and (filled.filled_by is not null or taken.first <= taken.forgotten_to) then 'late'
+            when taken.is_behind or (taken.is_covered and taken.is_due) then 'duplicate'
+            else taken.copy_reason
+        end as reason,
+        coalesce(filled.numbers, 0)
+        + if(taken.is_due and not taken.is_covered, taken.position - greatest(try_subtract(taken.first, 1), taken.below), 0) as settles
+    from {{ ref('int_resequencer__links_taken') }} as taken
+    left join filled
+        on taken.sequence_hash = filled.sequence_hash and taken.epoch = filled.epoch and taken.arrival_moment = filled.filled_by
 
 ),
 
 found as (
 
-    -- One row per entry. One entry per sequence keeps the ranges that were skipped by the clock.
+    -- One row per entry.
     select
         entries.* except (skipped, deadline_us, released_before),
         findings.ready_moment as found_ready_at, findings.reason, findings.settles, findings.was_held,
         coalesce(entries.released_before, 0) as released_before,
         entries.is_orderable and row_number() over by_position = 1 as writes_state,
-        linked.found.by_clock,
         entries.is_eligible and entries.kind = 'message' and entries.extras.ready_moment is null and findings.reason is null as is_accepted
     from entries
-    left join {{ ref('int_resequencer__links_folded') }} as linked
-        on entries.is_orderable and entries.sequence_hash = linked.sequence_hash and entries.epoch = linked.epoch
     left join findings
         on
             entries.kind = 'message' and entries.is_eligible
@@ -87,6 +117,18 @@ covering as (
 
 ),
 
+with_ranges as (
+
+    -- One entry per epoch keeps the ranges that were skipped by the clock.
+    select
+        covering.*,
+        missing.by_clock
+    from covering
+    left join missing
+        on covering.writes_state and covering.sequence_hash = missing.sequence_hash and covering.epoch = missing.epoch
+
+),
+
 final as (
 
     select
@@ -113,7 +155,7 @@ final as (
             when kind = 'message' or writes_state then {{ extras_with(link=updated('extras.link', row_fields().link, link_changes)) }}
             else extras
         end as extras
-    from covering
+    from with_ranges
 
 )
 

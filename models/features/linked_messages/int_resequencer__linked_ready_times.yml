@@ -4,7 +4,7 @@ models:
   - name: int_resequencer__linked_ready_times
     description: >
       One row per entry of a sequence of linked messages (span_to, previous), with its ready moment from
-      int_resequencer__links_folded.
+      int_resequencer__links_taken.
     columns:
       - name: is_accepted
         description: Whether it is released, or can still be released in order.
@@ -39,17 +39,21 @@ unit_tests:
         format: sql
         rows: |
           select 20L as clock_us
-      - input: ref('int_resequencer__links_folded')
+      - input: ref('int_resequencer__links_taken')
         format: sql
         rows: |
-          select xxhash64(name) as sequence_hash, name as sequence_id, 1L as epoch, named_struct('findings', findings, 'by_clock', array(named_struct('range_start', 3L, 'range_end', 4L, 'state', 'skipped', 'detected_us', 1L, 'blocking_us', 1L))) as found
-          from (
-              select 'found' as name, array(
-                  named_struct('arrival_moment', named_struct('us', cast(1 as bigint), 'ingest', 1L, 'arrived_us', cast(1 as bigint), 'intake', 1L, 'place', cast(1 as bigint)), 'ready_moment', named_struct('us', cast(5 as bigint), 'ingest', 1L, 'arrived_us', cast(5 as bigint), 'intake', 1L, 'place', cast(5 as bigint)), 'reason', cast(null as string), 'settles', 2L, 'was_held', false),
-                  named_struct('arrival_moment', named_struct('us', cast(2 as bigint), 'ingest', 1L, 'arrived_us', cast(2 as bigint), 'intake', 1L, 'place', cast(2 as bigint)), 'ready_moment', cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}), 'reason', 'duplicate', 'settles', 0L, 'was_held', false),
-                  named_struct('arrival_moment', named_struct('us', cast(3 as bigint), 'ingest', 1L, 'arrived_us', cast(3 as bigint), 'intake', 1L, 'place', cast(3 as bigint)), 'ready_moment', named_struct('us', cast(30 as bigint), 'ingest', 1L, 'arrived_us', cast(30 as bigint), 'intake', 1L, 'place', cast(30 as bigint)), 'reason', cast(null as string), 'settles', 0L, 'was_held', false)
-              ) as findings
-          ) as found
+          select
+              xxhash64('found') as sequence_hash, 1L as epoch, first, position, 0L as below, string(null) as copy_reason,
+              bigint(null) as forgotten_to, at = 2 as is_behind, false as is_covered, at = 1 as is_due,
+              named_struct('us', at, 'ingest', 1L, 'arrived_us', at, 'intake', 1L, 'place', at) as arrival_moment,
+              nvl2(ready, named_struct('us', ready, 'ingest', 1L, 'arrived_us', ready, 'intake', 1L, 'place', ready), null) as ready_moment
+          from values (1L, 1L, 2L, 5L), (2, 2, 2, null), (3, 5, 8, 30) as taken (at, first, position, ready)
+      - input: ref('int_resequencer__link_gaps')
+        format: sql
+        rows: |
+          select
+              xxhash64('found') as sequence_hash, 1L as epoch, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as filled_by,
+              named_struct('range_start', 3L, 'range_end', 4L, 'state', 'skipped', 'detected_us', 1L, 'blocking_us', 1L) as skipped
       - input: ref('int_resequencer__entries_bounds_checked')
         format: sql
         rows: |
