@@ -181,13 +181,9 @@ macros:
       everything below follows_from is ready (null means at once). body_hash and came_us are null for a filled number.
 
       `link` belongs to a message that names what it follows. It holds the setting (linked_by: span_to or previous), the first number that
-      it covers, and the number up to which everything must have left or been given up (needs). The fold in int_resequencer__links_folded
+      it covers, and the number up to which everything must have left or been given up (needs). int_resequencer__linked_ready_times
       adds why it is bypassed (reason), how many numbers it settles, how many only it covers, and on the anchor entry the ranges that were
       given up (ranges).
-
-      `linked` is a sequence's state in that fold. threshold is the highest ready number, and threshold_us is when it became ready.
-      follows_to is the end of the contiguous run. held lists the waiting messages (linked_message). findings holds results for single
-      messages (row finding; was_held means that it was held before it turned out to be a duplicate). by_clock holds what the clock gave up.
 
       `batch` describes one run: its clock, the previous run's clock, its input bounds (from is exclusive, to inclusive), whether sequences
       have been reset (begins_anew), its order groups as JSON, the kind of ingest position (macro arrivals_by), and the newest commit of a
@@ -270,3 +266,29 @@ macros:
       - name: moment
         type: string
         description: SQL for the moment.
+  - name: fold_in_parts
+    docs: {show: false}
+    description: "SQL for a fold whose results are not copied at every step. The call block holds the lambda of one step."
+    arguments:
+      - name: items
+        type: string
+        description: "SQL for the array."
+      - name: start
+        type: string
+        description: "SQL for the first state."
+      - name: fields
+        type: any
+        description: "The fields of the state, in order."
+      - name: finished
+        type: any
+        description: "For each growing array of the state, SQL for whether its element `result` is no longer needed."
+  - name: _slices
+    docs: {show: false}
+    description: "SQL that splits an array into arrays of one size."
+    arguments:
+      - name: items
+        type: string
+        description: "SQL for the array."
+      - name: size
+        type: integer
+        description: "The size."

@@ -175,228 +175,248 @@
 {%- endset %}
 {%- set not_dropped %}filter(state.held, waiting -> not ({{ is_dropped }})){% endset %}
 -- computed once
-with comparing as (
+with sequences as (
 
-    select * from {{ ref('int_resequencer__restart_events') }}
+    -- needs_held: held messages can affect the epochs. Otherwise the fold need not track them, or the threshold.
+    select
+        *,
+        rules.begins_by_repeat is true or coalesce(rules.expire_us, rules.reopen_after_us, before.last_position) is not null
+        or exists(events, event -> event.is_last is true or event.total is not null or event.action = 'drop') as needs_held
+    from {{ ref('int_resequencer__restart_events') }}
 
 ),
 
-final as (
+comparing as (
 
-    -- One row per sequence: its newest epoch, the openings of later epochs, findings about single messages, and its highest number.
+    select
+        * except (before),
+        {{ updated('before', fields, 'filter(before.held, waiting -> needs_held) as held') }} as before,
+        filter(
+            array('turn', {{ phases }}, 'end'),
+            phase -> needs_held or phase not in ('bake', 'follow', 'expire', 'complete')
+        ) as phases
+    from sequences
+
+),
+
+folded as (
+
     -- sqlfluff misjudges the indentation around call blocks.
     -- noqa: disable=LT02
     select
         sequence_hash,
         sequence_id,
         newest_epoch,
-        aggregate(
-            -- Each step copies the whole state, and `placed` only grows. So it is collected in parts of 128 events.
-            transform(sequence(0, size(events) div 128), place -> slice(events, 128 * place + 1, 128)),
-            before,
-            (before_part, part) -> aggregate(
-                part,
-                {% call updated('before_part', fields) %} cast(array() as {{ fields.placed }}) as placed {% endcall %},
-                (before_event, event) -> aggregate(
-                    array('resolve', {{ phases }}, 'turn', {{ phases }}, 'end'),
-                    before_event,
-                    (state, phase) -> case
-                        when
-                            phase = 'resolve' and state.candidate is not null
-                            and (
-                                coalesce(state.stops_us <= event.arrival_moment.us, false)
-                                or event.action in ('message', 'terminate', 'close', 'reset')
+        {% call fold_in_parts('events', 'before', fields, {'placed': 'true'}) %}
+            (before_event, event) -> aggregate(
+                if(before_event.candidate is null, phases, concat(array('resolve'), slice(phases, 2, size(phases) - 2), phases)),
+                before_event,
+                (state, phase) -> case
+                    when
+                        phase = 'resolve' and state.candidate is not null
+                        and (
+                            coalesce(state.stops_us <= event.arrival_moment.us, false)
+                            or event.action in ('message', 'terminate', 'close', 'reset')
+                        )
+                        then {% call updated('state', fields) %}
+                            {{ no_event }} as candidate,
+                            {{ updated('state.candidate', event_fields, candidate_resolved) }} as subject
+                        {% endcall %}
+                    when phase = 'turn' then {% call updated('state', fields) %}
+                        {{ updated('event', event_fields, event_judged) }} as subject
+                    {% endcall %}
+                    when phase = 'end' then {% call updated('state', fields) %}
+                        {{ no_event }} as subject,
+                        {{ active_us }} as last_us,
+                        case
+                            when event.action = 'message' or (event.action = 'reset' and state.has_begun)
+                                then greatest(state.arrived_us, event.arrival_moment.us)
+                            else state.arrived_us
+                        end as arrived_us,
+                        case when state.candidate is not null then least(
+                            state.candidate.arrival_moment.us + rules.within_us,
+                            {{ completes_us }},
+                            case when {{ may_expire }} then {{ expires_us(active_us) }} end
+                        ) end as stops_us
+                    {% endcall %}
+                    when state.subject is null then state
+                    when phase = 'bake' then {% call updated('state', fields) %}
+                        transform(
+                            array(array_max(
+                                filter(
+                                    state.held, waiting -> {{ moment_of_timer('waiting.deadline_us') }} < state.subject.stands_at
+                                ).first
+                            )),
+                            up_to -> greatest(
+                                state.threshold, array_max(filter(state.held, waiting -> waiting.first <= up_to).position)
                             )
-                            then {% call updated('state', fields) %}
-                                {{ no_event }} as candidate,
-                                {{ updated('state.candidate', event_fields, candidate_resolved) }} as subject
-                            {% endcall %}
-                        when phase = 'turn' then {% call updated('state', fields) %}
-                            {{ updated('event', event_fields, event_judged) }} as subject
-                        {% endcall %}
-                        when phase = 'end' then {% call updated('state', fields) %}
-                            {{ no_event }} as subject,
-                            {{ active_us }} as last_us,
+                        )[0] as threshold
+                    {% endcall %}
+                    when phase = 'follow' then {% call updated('state', fields) %}
+                        aggregate(
+                            array_sort(transform(state.held, waiting -> struct(waiting.follows_from, waiting.position))),
+                            state.threshold,
+                            (threshold, one) -> if(
+                                one.follows_from is null
+                                or one.follows_from <= if(threshold is null, state.begins_at, try_add(threshold, 1)),
+                                greatest(threshold, one.position),
+                                threshold
+                            )
+                        ) as threshold
+                    {% endcall %}
+                    when phase in ('expire', 'complete') then {% call updated('state', fields) %}
+                        if({{ is_idle }}, null, state.last_us) as last_us,
+                        coalesce(state.ended_us, least(
+                            -- A message that completes its epoch ends it now, whatever the deadlines of lower numbers.
                             case
-                                when event.action = 'message' or (event.action = 'reset' and state.has_begun)
-                                    then greatest(state.arrived_us, event.arrival_moment.us)
-                                else state.arrived_us
-                            end as arrived_us,
-                            case when state.candidate is not null then least(
-                                state.candidate.arrival_moment.us + rules.within_us,
-                                {{ completes_us }},
-                                case when {{ may_expire }} then {{ expires_us(active_us) }} end
-                            ) end as stops_us
-                        {% endcall %}
-                        when state.subject is null then state
-                        when phase = 'bake' then {% call updated('state', fields) %}
-                            transform(
-                                array(array_max(
-                                    filter(
-                                        state.held, waiting -> {{ moment_of_timer('waiting.deadline_us') }} < state.subject.stands_at
-                                    ).first
-                                )),
-                                up_to -> greatest(
-                                    state.threshold, array_max(filter(state.held, waiting -> waiting.first <= up_to).position)
-                                )
-                            )[0] as threshold
-                        {% endcall %}
-                        when phase = 'follow' then {% call updated('state', fields) %}
-                            aggregate(
-                                array_sort(transform(state.held, waiting -> struct(waiting.follows_from, waiting.position))),
-                                state.threshold,
-                                (threshold, one) -> if(
-                                    one.follows_from is null
-                                    or one.follows_from <= if(threshold is null, state.begins_at, try_add(threshold, 1)),
-                                    greatest(threshold, one.position),
-                                    threshold
-                                )
-                            ) as threshold
-                        {% endcall %}
-                        when phase in ('expire', 'complete') then {% call updated('state', fields) %}
-                            if({{ is_idle }}, null, state.last_us) as last_us,
-                            coalesce(state.ended_us, least(
-                                -- A message that completes its epoch ends it now, whatever the deadlines of lower numbers.
-                                case
-                                    when state.threshold >= state.last_position
-                                        then least(case when phase = 'expire' then {{ completes_us }} end, state.subject.stands_at.us)
-                                end,
-                                case when {{ is_idle }} and {{ may_expire }} then {{ expires_us('state.last_us') }} end
-                            )) as ended_us
-                        {% endcall %}
-                        when phase = 'number' then {% call updated('state', fields) %}
-                            {{ updated('state.subject', event_fields, subject_numbered) }} as subject
-                        {% endcall %}
-                        when phase = 'measure' then {% call updated('state', fields) %}
-                            {{ updated('state.subject', event_fields, subject_measured) }} as subject
-                        {% endcall %}
-                        when phase = 'open' and state.subject.action in ('terminate', 'close') then {% call updated('state', fields) %}
-                            coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end) as ended_us,
-                            slice(state.failing, 1, 0) as failing
-                        {% endcall %}
-                        when phase = 'open' and state.subject.opens = 'candidate' then {% call updated('state', fields) %}
-                            state.subject as candidate,
-                            {{ no_event }} as subject
-                        {% endcall %}
-                        when phase = 'open' and state.subject.opens is not null then {% call updated('state', fields) %}
-                            array_append(state.openings, struct(
-                                state.subject.stands_at as opened_at,
-                                case
-                                    when state.subject.opens = 'reopen' then rules.start_position
-                                    else state.subject.position
-                                end as begins_at,
-                                state.subject.opens as opened_by
-                            )) as openings,
-                            -- With start: auto, a restart skips all numbers below its own.
-                            case
-                                when rules.start_position is null and state.subject.opens in ('restart', 'behind')
-                                    then try_subtract(state.subject.position, 1)
-                            end as threshold,
+                                when state.threshold >= state.last_position
+                                    then least(case when phase = 'expire' then {{ completes_us }} end, state.subject.stands_at.us)
+                            end,
+                            case when {{ is_idle }} and {{ may_expire }} then {{ expires_us('state.last_us') }} end
+                        )) as ended_us
+                    {% endcall %}
+                    when phase = 'number' then {% call updated('state', fields) %}
+                        {{ updated('state.subject', event_fields, subject_numbered) }} as subject
+                    {% endcall %}
+                    when phase = 'measure' then {% call updated('state', fields) %}
+                        {{ updated('state.subject', event_fields, subject_measured) }} as subject
+                    {% endcall %}
+                    when phase = 'open' and state.subject.action in ('terminate', 'close') then {% call updated('state', fields) %}
+                        coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end) as ended_us,
+                        slice(state.failing, 1, 0) as failing
+                    {% endcall %}
+                    when phase = 'open' and state.subject.opens = 'candidate' then {% call updated('state', fields) %}
+                        state.subject as candidate,
+                        {{ no_event }} as subject
+                    {% endcall %}
+                    when phase = 'open' and state.subject.opens is not null then {% call updated('state', fields) %}
+                        array_append(state.openings, struct(
+                            state.subject.stands_at as opened_at,
                             case
                                 when state.subject.opens = 'reopen' then rules.start_position
-                                when rules.start_position is not null or state.subject.opens = 'reset' then state.subject.position
+                                else state.subject.position
                             end as begins_at,
-                            cast(null as bigint) as last_position,
-                            slice(state.held, 1, 0) as held,
-                            cast(null as bigint) as reference,
-                            cast(null as bigint) as ended_us,
-                            state.subject.stands_at.us as last_us,
-                            slice(state.came, 1, 0) as came,
-                            cast(null as bigint) as came_up_to,
-                            slice(state.missing, 1, 0) as missing,
-                            if(state.subject.opens = 'reset', slice(state.failing, 1, 0), state.failing) as failing,
-                            {{ updated('state.subject', event_fields, "'confirmed' as judged_as") }} as subject
-                        {% endcall %}
-                        when phase = 'accept' and state.subject.action = 'drop' and state.ended_us is null
-                            then {% call updated('state', fields) %}
-                                {{ not_dropped }} as held,
-                                filter(
-                                    state.came, number -> not exists(state.held, waiting -> waiting.position = number and {{ is_dropped }})
-                                ) as came,
-                                -- If the highest number is dropped, the next lower one that is held or ready becomes the reference.
-                                -- A counter that only wraps keeps its newest number.
-                                case
-                                    when
-                                        (rules.backward is not null or rules.wrap_at is null)
-                                        and exists(state.held, waiting -> waiting.position = state.reference and {{ is_dropped }})
-                                        then greatest(
-                                            state.threshold,
-                                            array_max(filter({{ not_dropped }}.position, position -> position <= state.reference))
-                                        )
-                                    else state.reference
-                                end as reference
-                            {% endcall %}
-                        when phase = 'accept' and state.subject.action in ('failing', 'settled') then {% call updated('state', fields) %}
-                            if(
-                                event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
-                                array_union(state.failing, array(event.of_message)),
-                                array_remove(state.failing, event.of_message)
-                            ) as failing
-                        {% endcall %}
-                        when phase = 'accept' and state.subject.action in ('message', 'fill') then {% call updated('state', fields) %}
-                            state.has_begun or state.subject.action = 'message' as has_begun,
-                            {{ last_known }} as last_position,
-                            -- Later numbers are compared with this one.
-                            case
-                                when rules.backward is not null or rules.wrap_at is null then {{ capped(highest_accepted, last_known) }}
-                                else state.subject.number
-                            end as reference,
+                            state.subject.opens as opened_by
+                        )) as openings,
+                        -- With start: auto, a restart skips all numbers below its own.
+                        case
+                            when rules.start_position is null and state.subject.opens in ('restart', 'behind')
+                                then try_subtract(state.subject.position, 1)
+                        end as threshold,
+                        case
+                            when state.subject.opens = 'reopen' then rules.start_position
+                            when rules.start_position is not null or state.subject.opens = 'reset' then state.subject.position
+                        end as begins_at,
+                        cast(null as bigint) as last_position,
+                        slice(state.held, 1, 0) as held,
+                        cast(null as bigint) as reference,
+                        cast(null as bigint) as ended_us,
+                        state.subject.stands_at.us as last_us,
+                        slice(state.came, 1, 0) as came,
+                        cast(null as bigint) as came_up_to,
+                        slice(state.missing, 1, 0) as missing,
+                        if(state.subject.opens = 'reset', slice(state.failing, 1, 0), state.failing) as failing,
+                        {{ updated('state.subject', event_fields, "'confirmed' as judged_as") }} as subject
+                    {% endcall %}
+                    when phase = 'accept' and state.subject.action = 'drop' and state.ended_us is null
+                        then {% call updated('state', fields) %}
+                            {{ not_dropped }} as held,
                             filter(
-                                case
-                                    when
-                                        {{ is_accepted }} and coalesce({{ span_end }} > state.threshold, true)
-                                        and not exists(
-                                            state.held,
-                                            waiting -> waiting.first = state.subject.number and waiting.position = {{ span_end }}
-                                            and waiting.body_hash is not null
-                                        )
-                                        then array_append(
-                                            state.held,
-                                            {{ as_held('state.subject.', 'state.subject.number', 'state.subject.stands_at.us') }}
-                                        )
-                                    else state.held
-                                end,
-                                waiting -> (rules.holds_whole or coalesce(waiting.position > state.threshold, true))
-                                and coalesce(waiting.position <= {{ last_known }}, true)
-                            ) as held,
-                            case
-                                when rules.reopen_after_us is not null and state.subject.action = 'message' and {{ is_accepted }}
-                                    then array_append(state.came, state.subject.number)
-                                else state.came
-                            end as came,
+                                state.came, number -> not exists(state.held, waiting -> waiting.position = number and {{ is_dropped }})
+                            ) as came,
+                            -- If the highest number is dropped, the next lower one that is held or ready becomes the reference.
+                            -- A counter that only wraps keeps its newest number.
                             case
                                 when
-                                    state.subject.action = 'message'
-                                    and (rules.wrap_at is not null or state.subject.is_too_far or state.subject.judged_as is not null)
-                                    then array_append(state.placed, struct(
-                                        state.subject.arrival_moment as arrival_moment,
-                                        state.subject.stands_at as moved_to,
-                                        state.subject.number as number,
-                                        case when state.subject.is_too_far then 'too_far_ahead' end as rejected_as
-                                    ))
-                                else state.placed
-                            end as placed
+                                    (rules.backward is not null or rules.wrap_at is null)
+                                    and exists(state.held, waiting -> waiting.position = state.reference and {{ is_dropped }})
+                                    then greatest(
+                                        state.threshold,
+                                        array_max(filter({{ not_dropped }}.position, position -> position <= state.reference))
+                                    )
+                                else state.reference
+                            end as reference
                         {% endcall %}
-                        else state
-                    end
-                ),
-                after -> {% call updated('after', fields) %} concat(before_part.placed, after.placed) as placed {% endcall %}
-            ),
-            after -> struct(
-                after.openings,
-                case
-                    when after.candidate is null then after.placed
-                    else array_append(after.placed, struct(
-                        after.candidate.arrival_moment as arrival_moment, after.candidate.arrival_moment as moved_to,
-                        after.candidate.position as number,
-                        'awaiting_confirmation' as rejected_as
-                    ))
-                end as placed,
-                after.reference
+                    when phase = 'accept' and state.subject.action in ('failing', 'settled') then {% call updated('state', fields) %}
+                        if(
+                            event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
+                            array_union(state.failing, array(event.of_message)),
+                            array_remove(state.failing, event.of_message)
+                        ) as failing
+                    {% endcall %}
+                    when phase = 'accept' and state.subject.action in ('message', 'fill') then {% call updated('state', fields) %}
+                        state.has_begun or state.subject.action = 'message' as has_begun,
+                        {{ last_known }} as last_position,
+                        -- Later numbers are compared with this one.
+                        case
+                            when rules.backward is not null or rules.wrap_at is null then {{ capped(highest_accepted, last_known) }}
+                            else state.subject.number
+                        end as reference,
+                        filter(
+                            case
+                                when
+                                    needs_held and {{ is_accepted }} and coalesce({{ span_end }} > state.threshold, true)
+                                    and not exists(
+                                        state.held,
+                                        waiting -> waiting.first = state.subject.number and waiting.position = {{ span_end }}
+                                        and waiting.body_hash is not null
+                                    )
+                                    then array_append(
+                                        state.held,
+                                        {{ as_held('state.subject.', 'state.subject.number', 'state.subject.stands_at.us') }}
+                                    )
+                                else state.held
+                            end,
+                            waiting -> (rules.holds_whole or coalesce(waiting.position > state.threshold, true))
+                            and coalesce(waiting.position <= {{ last_known }}, true)
+                        ) as held,
+                        case
+                            when rules.reopen_after_us is not null and state.subject.action = 'message' and {{ is_accepted }}
+                                then array_append(state.came, state.subject.number)
+                            else state.came
+                        end as came,
+                        case
+                            when
+                                state.subject.action = 'message'
+                                and (rules.wrap_at is not null or state.subject.is_too_far or state.subject.judged_as is not null)
+                                then array_append(state.placed, struct(
+                                    state.subject.arrival_moment as arrival_moment,
+                                    state.subject.stands_at as moved_to,
+                                    state.subject.number as number,
+                                    case when state.subject.is_too_far then 'too_far_ahead' end as rejected_as
+                                ))
+                            else state.placed
+                        end as placed
+                    {% endcall %}
+                    else state
+                end
             )
-        ) as found
+        {% endcall %} as after
     from comparing
     -- noqa: enable=LT02
+
+),
+
+final as (
+
+    -- One row per sequence: its newest epoch, the openings of later epochs, findings about single messages, and its highest number.
+    select
+        sequence_hash,
+        sequence_id,
+        newest_epoch,
+        struct(
+            after.openings,
+            case
+                when after.candidate is null then after.placed
+                else array_append(after.placed, struct(
+                    after.candidate.arrival_moment as arrival_moment, after.candidate.arrival_moment as moved_to,
+                    after.candidate.position as number,
+                    'awaiting_confirmation' as rejected_as
+                ))
+            end as placed,
+            after.reference
+        ) as found
+    from folded
 
 )
 
