@@ -22,7 +22,7 @@ from urllib.parse import urlsplit
 from weakref import WeakSet
 
 from dbt_common.exceptions import DbtRuntimeError
-from pyspark import SparkContext
+from pyspark import SparkContext, StorageLevel
 from pyspark.sql import DataFrame, SparkSession
 from pyspark.sql.classic.dataframe import DataFrame as ClassicDataFrame
 from pyspark.sql.conf import RuntimeConfig
@@ -222,10 +222,11 @@ def _kept(frame: DataFrame) -> DataFrame:
     """Checkpoints a query on the workers, or in the profile's checkpoint folder if workers may be lost.
 
     The checkpoint is eager. Otherwise each task that reads it would be sent the plans of all earlier steps.
+    It is on disk, because millions of rows on Java's heap make every garbage collection slow.
     """
     if isinstance(frame, ClassicDataFrame) and frame.sparkSession.conf.get(_CHECKPOINTS, None):
         return frame.checkpoint(eager=True)
-    return frame.localCheckpoint(eager=True)
+    return frame.localCheckpoint(eager=True, storageLevel=StorageLevel.DISK_ONLY)
 
 
 def _view_of_spread(frame: DataFrame, name: str) -> None:
