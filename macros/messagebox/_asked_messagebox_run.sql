@@ -22,6 +22,7 @@
         'asks_again': false,
         'names_instances': false,
         'names_messages': false,
+        'has_instance_events': false,
         'is_idle': false,
         'newest_count': none,
     } -%}
@@ -59,6 +60,7 @@
             ~ ') where intake is null or intake > ' ~ (run.inputs_from or 0)
         ).columns[0].values() -%}
         {%- do run.update({
+            'has_instance_events': asked | length > 0,
             'names_messages': 'message' in asked,
             'asks_again': 'reroute' in asked or 'backfill' in asked,
             'names_instances': asked
@@ -66,10 +68,13 @@
                 | length > 0,
         }) -%}
     {%- endif -%}
-    {%- set changes = run_query(
-        'select 1 from ' ~ versions ~ ' where valid_from_run > ' ~ (last or {}).get('run', 0) ~ ' limit 1'
-    ).rows | length if versions is not none else 0 -%}
+    {%- set changes, correlating = run_query(
+        'select count_if(valid_from_run > ' ~ (last or {}).get('run', 0) ~ "), count_if(parsed.kind = 'instance' or size(parsed.correlate) > 0)"
+        ~ " from (select *, from_json(definition, 'kind string, correlate array<string>') as parsed from " ~ versions ~ ')'
+    ).rows[0] if versions is not none else (0, 0) -%}
     {%- do run.update({
+        'has_instance_events': run.has_instance_events or correlating > 0 or is_rebuild or run.is_continued
+            or (changes > 0 and last is not none),
         'is_idle': last is not none and not is_rebuild and not run.is_continued and newest.intake is none and reported.intake is none
             and due == 0 and changes == 0,
     }) -%}

@@ -230,16 +230,6 @@ macros:
     docs: {show: false}
     description: >
       SQL for a component's state after an event (row life): its instances, references and spells, each computed from the previous state.
-  - name: lived
-    docs: {show: false}
-    description: "A query that folds a batch's events per component: component, life. One row per component with an event."
-    arguments:
-      - name: events
-        type: string
-        description: "Name of the relation that has the events: component, event."
-      - name: carried
-        type: string
-        description: Name of the relation with the previous batch's open rows, like int_resequencer__box_carried_forward.
   - name: lookup_text
     docs: {show: false}
     description: SQL for the lookup text of a value. Two values of a type are equal if their lookup texts are.
@@ -469,9 +459,12 @@ macros:
       - name: state
         type: string
         description: SQL for its life before them (row life).
+      - name: leader
+        type: string
+        description: SQL for the message before them (row event). Its reference is the last of the state.
       - name: followers
         type: string
-        description: SQL for the messages, an array of rows event; it may be empty.
+        description: SQL for the array of messages. It may be empty.
   - name: log_routing
     docs: {show: false}
     description: Logs what this run has routed, and the results of outcomes and actions.
@@ -512,3 +505,53 @@ macros:
   - name: writing_tasks
     docs: {show: false}
     description: The maximum number of tasks that write a MessageBox batch.
+  - name: with_carried_life
+    docs: {show: false}
+    description: "A query that adds its state from the previous batch to each component."
+    arguments:
+      - name: components
+        type: string
+        description: "Name of the relation with one row per component."
+      - name: carried
+        type: string
+        description: "Name of the relation with the previous batch's open rows."
+  - name: life_with_deliveries
+    docs: {show: false}
+    description: "SQL for a convoy's state after `delivered` outcomes of different messages."
+    arguments:
+      - name: state
+        type: string
+        description: "SQL for its life before them (row life)."
+      - name: deliveries
+        type: string
+        description: "SQL for the array of outcomes."
+  - name: life_with_progress
+    docs: {show: false}
+    description: "SQL for a convoy's state after actions that only report progress."
+    arguments:
+      - name: state
+        type: string
+        description: "SQL for its life before them (row life)."
+      - name: actions
+        type: string
+        description: "SQL for the array of actions, in order."
+  - name: state_of_progress
+    docs: {show: false}
+    description: "SQL for an instance's state after ready, begin, dehydrate or break."
+    arguments:
+      - name: action
+        type: string
+        description: "SQL for the name of the action."
+  - name: replays_outcomes
+    docs: {show: false}
+    description: "Whether this run may meet outcomes that earlier runs have judged by the same subscriptions."
+  - name: instance_step
+    docs: {show: false}
+    description: "A model of the instance fold, or a query with no rows if this run has no instance events."
+    arguments:
+      - name: name
+        type: string
+        description: "The model's name."
+  - name: has_instance_events
+    docs: {show: false}
+    description: "Whether this run needs the instance fold."

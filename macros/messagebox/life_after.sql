@@ -52,16 +52,12 @@
     {%- endset -%}
     {%- set state_after -%}
         case event.what
-            when 'ready' then 1
-            when 'begin' then 2
-            when 'dehydrate' then 8
-            when 'break' then 64
             when 'suspend' then case when event.is_resumable then 4 else 32 end
             when 'resume' then 1
             when 'start' then 256
             when 'failed' then 4
             when 'complete' then 32
-            else i.state
+            else coalesce({{ state_of_progress('event.what') }}, i.state)
         end
     {%- endset -%}
     {%- set founding_state %}case when event.what = 'subscribe' then 8 when event.is_stopped then 4 else 256 end{% endset -%}

@@ -1,22 +1,28 @@
-{% macro life_with_followers(state, followers) -%}
+{% macro life_with_followers(state, leader, followers) -%}
     {#-
-        SQL for the state of a convoy (row `life`) after messages that only follow their predecessor. They do not affect each other, so they
-        are added at once. A fold would copy all references in every step.
+        SQL for the state of a convoy (row `life`) after messages that follow the message `leader` into its instance. To save memory,
+        each of the `followers` has only the fields in which it differs from that event.
     -#}
-    {%- set line = 'filter(' ~ state ~ '.spells, p -> p.until_place is null and p.subscription = ' ~ followers
-        ~ '[0].subscription and p.correlation = ' ~ followers ~ '[0].correlation)[0]' -%}
-    {%- set target = 'transform(filter(' ~ state ~ '.instances, i -> i.instance = ' ~ line
-        ~ ".instance), i -> named_struct('instance', i.instance, 'held_in', i.state, 'founder', i.founder))[0]" -%}
-    {%- set counted = box_with(
-        'instance',
-        'i',
-        {'reference_count': 'i.reference_count + case when i.instance = k.instance then size(' ~ followers ~ ') else 0 end'}
-    ) -%}
-    case
-        when size({{ followers }}) = 0 then {{ state }}
-        else {{ with_value('k', target, box_with('life', state, {
-            'instances': 'transform(' ~ state ~ '.instances, i -> ' ~ counted ~ ')',
-            'refs': 'concat(' ~ state ~ '.refs, transform(' ~ followers ~ ', follower -> ' ~ new_reference('follower', 'k', 'false') ~ '))',
-        })) }}
-    end
+    {%- set types = box_types() -%}
+    {%- set target -%}
+        transform(
+            filter({{ state }}.instances, i -> i.instance = element_at({{ state }}.refs, -1).instance),
+            i -> named_struct('instance', i.instance, 'held_in', i.state, 'founder', i.founder)
+        )
+    {%- endset -%}
+    {%- set event -%}
+        {% call updated(leader, types.event) %}
+            f.intake as intake, f.place as place, f.message_id as message_id, f.arrived_us as arrived_us, f.version as version,
+            f.matched_group as matched_group, f.is_acknowledged as is_acknowledged, f.routed_with as routed_with,
+            {{ box_with('place', leader ~ '.at', {'us': 'f.us'}) }} as at
+        {% endcall %}
+    {%- endset -%}
+    if(size({{ followers }}) = 0, {{ state }}, transform({{ target }}, k -> {% call updated(state, types.life) %}
+        transform({{ state }}.instances, i -> {% call updated('i', types.instance) %}
+            i.reference_count + if(i.instance = k.instance, size({{ followers }}), 0) as reference_count
+        {% endcall %}) as instances,
+        concat(
+            {{ state }}.refs, transform({{ followers }}, f -> {{ with_value('follower', event, new_reference('follower', 'k', 'false')) }})
+        ) as refs
+    {% endcall %})[0])
 {%- endmacro %}

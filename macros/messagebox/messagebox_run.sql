@@ -10,6 +10,7 @@
           asks_again                   there are `reroute` or `backfill` actions, each of which starts a batch
           names_messages               there are outcomes that name a message by its uid
           names_instances              there are actions or outcomes that name an instance
+          has_instance_events          there may be outcomes, actions, changed subscriptions, convoys or waiting instances
           is_idle                      there is nothing to route, and nothing was reported
           is_rebuild                   --full-refresh
     -#}

@@ -57,9 +57,9 @@ refs as (
 
 lives as (
 
-    select * from {{ ref('int_resequencer__box_instances_folded') }}
+    select * from {{ instance_step('int_resequencer__box_instances_folded') }}
     union all
-    select * from {{ ref('int_resequencer__box_unrouted_instances_folded') }}
+    select * from {{ instance_step('int_resequencer__box_unrouted_instances_folded') }}
 
 ),
 
@@ -188,12 +188,12 @@ instance_rows as (
     select
         {{ messagebox_row({
             'component': 'component', 'subscription': 'instance.subscription', 'instance': 'instance',
-            'spells': 'filter(life.spells, p -> p.until_place is null and p.instance = instance.instance)', 'disposition': "'instance'",
+            'spells': 'filter(spells, p -> p.until_place is null and p.instance = instance.instance)', 'disposition': "'instance'",
         }) }}
     from (
         select
             lives.component,
-            lives.life,
+            lives.life.spells,
             instances.instance
         from lives
             lateral view explode(lives.life.instances) instances as instance
@@ -262,7 +262,7 @@ answers as (
             intake,
             place,
             problem
-        from {{ ref('int_resequencer__box_inputs_resolved') }}
+        from {{ instance_step('int_resequencer__box_inputs_resolved') }}
         where problem is not null
     ) as given
     group by intake, place
@@ -324,6 +324,18 @@ answer_rows as (
         }) }}
     from answered
     where problem is not null or kind = 'action'
+    {% if run.is_rebuild and replays_outcomes() -%}
+    union all
+    -- An ambiguous outcome stays rejected in a rebuild (int_resequencer__box_inputs_resolved).
+    select
+        {{ messagebox_row({
+            'intake': 'box.intake', 'place': 'box.place', 'input': 'box.input', 'kind': 'box.kind', 'reason': 'box.reason',
+            'detail': 'box.detail', 'raw_record': 'box.raw_record', 'at_us': 'box.at_us', 'disposition': 'box.disposition',
+        }) }}
+    from {{ messagebox_relation() }} as box
+    cross join wave
+    where box.disposition = 'rejected' and box.reason = 'ambiguous_message' and wave.previous is null
+    {%- endif %}
 
 ),
 
@@ -384,12 +396,14 @@ final as (
     union all
     select * from open_rows
     union all
+    {% if has_instance_events() -%}
     select * from change_rows
     union all
     select * from step_rows
     union all
     select * from instance_rows
     union all
+    {% endif -%}
     select * from copied_rows
     union all
     select * from failure_rows

@@ -73,17 +73,18 @@ def test_reports_that_name_less_or_more(project: Project) -> None:
 
 @pytest.mark.long(part="messagebox")
 def test_a_long_convoy(project: Project) -> None:
-    """Followers are added at once; one by one these would take an hour."""
+    """Followers and their outcomes are applied at once. One by one they would take hours."""
     box, count = Box(project), 100_000
     box.run(
         Run(
             10,
             (sub("c", {}, correlate=("o",)),),
             tuple(m(f"m{n}", 1 + n / count, o="A") for n in range(count)),
+            tuple(told("delivered", 3 + n / count, f"m{n}", "c") for n in range(0, count, 2)),
         )
     )
     instances = project.query("select instance_uid, reference_count from {s}.resequencer__instances")
-    assert instances == [(instance_uid("m0/c"), count)]
+    assert instances == [(instance_uid("m0/c"), count // 2)]
 
 
 @pytest.mark.long(part="messagebox")

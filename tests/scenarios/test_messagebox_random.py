@@ -8,7 +8,7 @@ import pytest
 from tests.oracle.examples import TIMES
 from tests.oracle.messagebox import Report, Run
 from tests.oracle.messagebox_cases import CLOCKS, in_common, one_of_many, random_case, together, too_rare
-from tests.oracle.messagebox_examples import EXAMPLES, m, sub
+from tests.oracle.messagebox_examples import EXAMPLES, act, m, sub, told
 from tests.scenarios.messagebox import Box, crowd, instance_uid, united
 from tests.scenarios.project import Project
 
@@ -72,6 +72,27 @@ TOLD_TWICE = (
     ),
     Run(15, (sub("a", {}),), (), (FAILED,)),
 )
+# An id is free again once its message is done. While two messages with one id are open, it is ambiguous.
+ALONE_AND_CONVOY = (sub("a", {"t": "x"}), sub("c", {}, correlate=("o",)))
+REUSED_IDS = (
+    Run(
+        10, ALONE_AND_CONVOY, (m("again", 1, o="A", t="x"), m("twin", 2, o="A")),
+        tuple(told("delivered", 3, "again", name) for name in "ac"),
+    ),
+    Run(
+        20, ALONE_AND_CONVOY, (m("again", 11, o="A", t="x"), m("twin", 12, o="A")),
+        (*(told("delivered", 13, "again", name) for name in "ac"), told("delivered", 14, "twin", "c")),
+    ),
+)  # fmt: skip
+# A convoy with more steps than one part of the fold, and routine events between them.
+BUSY_CONVOY = Run(
+    60, ALONE_AND_CONVOY[1:], tuple(m(f"m{n}", 1 + n / 2, o="A") for n in range(100)),
+    (
+        *(told("failed" if n % 17 == 16 else "delivered", 3 + n / 2, f"m{n}", "c") for n in range(100)),
+        *(told("delivered", 3.5 + n / 2, f"m{n}", "c") for n in range(0, 100, 7)),
+        *(act(("begin", "break", "resume", "dehydrate", "ready")[n % 5], 2 + n / 2, instance="m0/c") for n in range(102)),
+    ),
+)  # fmt: skip
 
 
 def case_of(example: str) -> str:
@@ -80,7 +101,13 @@ def case_of(example: str) -> str:
 
 def test_worked_examples(project: Project) -> None:
     """All of them in one lake, beside 200 random cases."""
-    examples = [*(one.runs for one in EXAMPLES), (MANY_KINDS,), TOLD_TWICE]
+    examples = [
+        *(one.runs for one in EXAMPLES),
+        (MANY_KINDS,),
+        TOLD_TWICE,
+        REUSED_IDS,
+        (BUSY_CONVOY, replace(BUSY_CONVOY, clock=61, messages=(), reports=())),
+    ]
     runs = together(
         united([at_common_clocks(in_two_runs(runs)) for runs in examples], first=EXAMPLES_FROM),
         at_common_clocks(crowd(0, EXAMPLES_FROM, TWO_RUNS)),

@@ -3,6 +3,9 @@
 {#-
     This batch's outcomes and instance actions, resolved to a component or rejected with a problem. An outcome has several rows if several
     instances may have received its message.
+
+    A run sees only open references, but a rebuild sees every message that ever had an id. So a rebuild keeps the runs' verdict on
+    whether an outcome is ambiguous. If it was not, at most one of those references was open, and the others ignore the outcome.
 -#}
 {%- set run = messagebox_run() %}
 -- computed once
@@ -18,9 +21,23 @@ outcomes as (
 
     select
         reported.*,
+        {% if replays_outcomes() -%}
+        reported.at < (
+            select max(box.batch.until_place) from {{ messagebox_relation() }} as box
+            where box.disposition = 'batch'
+        ) as was_clear,
+        {% else -%}
+        false as was_clear,
+        {% endif -%}
         coalesce(concat('u', reported.record.message_uid), concat('i', reported.record.message_id)) as message
     from {{ ref('int_resequencer__box_reports') }} as reported
     inner join wave on {{ within_wave('reported.at') }}
+    {% if replays_outcomes() -%}
+    left anti join {{ messagebox_relation() }} as judged
+        on
+            judged.disposition = 'rejected' and judged.reason = 'ambiguous_message'
+            and reported.intake = judged.intake and reported.place = judged.place
+    {% endif -%}
     where reported.fault is null and reported.kind = 'delivery'
 
 ),
@@ -114,7 +131,8 @@ meant as (
         outcomes.place,
         collect_set(struct(called.intake, called.place, called.counts_as)) as found,
         collect_set(struct(called.intake, called.place, called.subscription, called.component)) as places,
-        max(called.routed_with) as routed_with
+        max(called.routed_with) as routed_with,
+        max(outcomes.was_clear) and size(collect_set(struct(called.intake, called.place))) > 1 as is_id_reused
     from outcomes
     inner join called on outcomes.message = called.message and (called.at is null or outcomes.at > called.at)
     left join named on outcomes.record.instance_uid = named.instance_uid
@@ -158,6 +176,8 @@ final as (
         case when meant_at.component is not null then struct(meant_at.intake, meant_at.place, meant_at.subscription) end as reference,
         case
             when meant.found is null then 'unknown_message'
+            when meant.is_id_reused and meant_at.component is not null then null
+            when meant.is_id_reused then 'no_attempt'
             when size(meant.found) > 1 then 'ambiguous_message'
             when outcomes.record.subscription is null and outcomes.record.instance_uid is null and meant.routed_with > 1
                 then 'ambiguous_message'
@@ -166,7 +186,9 @@ final as (
     from outcomes
     left join meant on outcomes.intake = meant.intake and outcomes.place = meant.place
     left join named on outcomes.record.instance_uid = named.instance_uid
-        lateral view outer inline(case when size(meant.found) = 1 then meant.places end) meant_at as intake, place, subscription, component
+        lateral view outer inline(
+            case when size(meant.found) = 1 or meant.is_id_reused then meant.places end
+        ) meant_at as intake, place, subscription, component
 
 )
 

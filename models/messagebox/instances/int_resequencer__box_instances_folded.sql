@@ -3,7 +3,12 @@
 {#-
     Runs the instance state machine (macro life_after) for convoys, instances that wait for values, and all other instances that have an
     event. One row per component.
+
+    Each step of the machine reads all open references. Most events of a convoy need no step, because they change nothing for other
+    messages: further messages, `delivered` outcomes and reports of progress. These routine events are applied together, after the
+    last other event before them.
 -#}
+{%- set finished = {'refs': "result.queue = 'done'", 'spells': 'result.until_place is not null', 'steps': 'true', 'answers': 'true'} %}
 -- computed once
 with events as (
 
@@ -33,9 +38,115 @@ sure as (
 
 ),
 
+together as (
+
+    select component, event from sure distribute by component
+
+),
+
+reports as (
+
+    -- A second `delivered` for a message is not routine, and neither is one for another subscription that the convoy waits for.
+    select
+        *,
+        case
+            when startswith(component, 'l') and {{ state_of_progress('event.what') }} is not null then 'progress'
+            when
+                startswith(component, concat('l', event.subscription, '/')) and event.what = 'delivered'
+                and lag(event.what) over of_reference is distinct from 'delivered'
+                then 'delivery'
+        end as report
+    from together
+    window of_reference as (partition by component, event.intake, event.place, event.subscription order by event)
+
+),
+
+routines as (
+
+    -- Any other event may have ended the convoy. So the next message gets a step, which can create a new instance.
+    select
+        component,
+        event,
+        case
+            when row_number() over in_order = 1 then null
+            when event.mode = 'line' and lag(case when report is null then event.mode <=> 'line' end) ignore nulls over in_order
+                then 'follower'
+            else report
+        end as routine
+    from reports
+    window in_order as (partition by component order by event)
+
+),
+
+numbered as (
+
+    select
+        *,
+        count_if(routine is null) over (partition by component order by event rows between unbounded preceding and current row) as turn
+    from routines
+
+),
+
+turns as (
+
+    -- One row per step: its event, and the routine events after it.
+    select
+        component,
+        turn,
+        first(case when routine is null then event end, true) as event,
+        collect_list(case
+            when routine = 'follower' then struct(
+                event.at.us, event.intake, event.place, event.message_id, event.arrived_us, event.version, event.matched_group,
+                event.is_acknowledged, event.routed_with
+            )
+        end) as followers,
+        collect_list(case
+            when routine = 'delivery' then struct(
+                event.intake, event.place, event.subscription, event.instance, event.at.us, event.input_intake, event.input_place
+            )
+        end) as deliveries,
+        sort_array(collect_list(case
+            when routine = 'progress'
+                then struct(event.at, event.what, event.instance, event.process_id, event.said_by, event.input_intake, event.input_place)
+        end)) as progress
+    from numbered
+    group by component, turn
+
+),
+
+gathered as (
+
+    -- The shuffle frees the memory of the windows before the fold needs it.
+    select /*+ rebalance(component) */
+        component,
+        sort_array(collect_list(struct(turn, event, followers, deliveries, progress))) as turns
+    from turns
+    group by component
+
+),
+
+begun as (
+
+    {{ with_carried_life('gathered', 'carried') }}
+
+),
+
 final as (
 
-    {{ lived('sure', 'carried') }}
+    -- sqlfluff misjudges the indentation around call blocks.
+    -- noqa: disable=LT02
+    select
+        component,
+        {% call fold_in_parts('turns', 'before', box_types().life, finished) %}
+            (state, turn) -> transform(transform(transform(transform(
+                array(turn.event), event -> {{ life_after() }}),
+                stepped -> {{ life_with_followers('stepped', 'turn.event', 'turn.followers') }}),
+                followed -> {{ life_with_deliveries('followed', 'turn.deliveries') }}),
+                delivered -> {{ life_with_progress('delivered', 'turn.progress') }}
+            )[0]
+        {% endcall %} as life
+    from begun
+    -- noqa: enable=LT02
 
 )
 

@@ -38,9 +38,28 @@ carried as (
 
 ),
 
+gathered as (
+
+    select
+        component,
+        array_sort(collect_list(event)) as events
+    from left_over
+    group by component
+
+),
+
+begun as (
+
+    {{ with_carried_life('gathered', 'carried') }}
+
+),
+
 final as (
 
-    {{ lived('left_over', 'carried') }}
+    select
+        component,
+        aggregate(events, before, (state, event) -> {{ life_after() }}) as life
+    from begun
 
 )
 

@@ -14,9 +14,9 @@ with matches as (
 
 lives as (
 
-    select * from {{ ref('int_resequencer__box_instances_folded') }}
+    select * from {{ instance_step('int_resequencer__box_instances_folded') }}
     union all
-    select * from {{ ref('int_resequencer__box_unrouted_instances_folded') }}
+    select * from {{ instance_step('int_resequencer__box_unrouted_instances_folded') }}
 
 ),
 
@@ -25,12 +25,14 @@ alone as (
     -- Matches without other events. If there are no folded components, skip the join, which would sort all matches.
     select matches.*
     from matches
+    {% if has_instance_events() -%}
     where (select count(*) from lives) = 0
     union all
     select matches.*
     from matches
     left anti join (select component from lives) as touched on matches.component = touched.component
     where (select count(*) from lives) > 0
+    {%- endif %}
 
 ),
 

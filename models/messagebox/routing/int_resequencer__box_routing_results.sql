@@ -21,7 +21,7 @@ heard as (
     select distinct
         given.reference.intake,
         given.reference.place
-    from (select explode(life.refs) as reference from {{ ref('int_resequencer__box_instances_folded') }}) as given
+    from (select explode(life.refs) as reference from {{ instance_step('int_resequencer__box_instances_folded') }}) as given
     where given.reference.is_new
 
 ),
@@ -51,6 +51,7 @@ judged as (
         *,
         is_sure as is_got
     from matched
+    {% if has_instance_events() -%}
     where not may_listen
     union all
     select
@@ -59,6 +60,7 @@ judged as (
     from matched
     left join heard on matched.intake = heard.intake and matched.place = heard.place
     where matched.may_listen
+    {%- endif %}
 
 ),
 
