@@ -121,3 +121,16 @@ macros:
       - name: batch
         type: dict[string, any]
         description: "The batch of this run (current_batch)."
+  - name: assigned_outcomes
+    docs: {show: false}
+    description: "A query of the messages that earlier runs gave their outcomes to."
+  - name: last_batch_before
+    docs: {show: false}
+    description: "SQL for the last batch that ran before any message now in flight was sent."
+    arguments:
+      - name: since_us
+        type: string
+        description: "SQL for the time that counts for one such message."
+  - name: has_assigned_outcomes
+    docs: {show: false}
+    description: "Whether this run rebuilds a ledger whose outcomes it can read."

@@ -18,21 +18,21 @@ terminated as (
     -- One row per sequence ended by an exception, and per final failure under on_failure: terminate. Without acknowledgements, that
     -- failure can come after the sequence is complete, and then records no end.
     select
-        order_group,
-        sequence_id,
-        epoch,
-        head.gate.ended.moment.us as ended_us
-    from {{ ref('resequencer__ledger') }}
-    where disposition = 'closed' and head.gate.ended.ended_by = 'exception'
-    union all
-    select
-        attempts.order_group,
-        attempts.sequence_id,
-        attempts.attempt.epoch,
-        attempts.attempt.at_us as ended_us
-    from {{ ref('resequencer__ledger') }} as attempts
-    inner join order_groups on attempts.order_group = order_groups.order_group and order_groups.on_failure = 'terminate'
-    where attempts.disposition = 'attempt' and attempts.attempt.outcome = 'failed' and attempts.attempt.attempt = order_groups.max_attempts
+        ends.order_group,
+        ends.sequence_id,
+        ends.epoch,
+        coalesce(ends.head.gate.ended.moment.us, ends.attempt.at_us) as ended_us
+    from {{ ref('resequencer__ledger') }} as ends
+    left join order_groups on ends.order_group = order_groups.order_group and order_groups.on_failure = 'terminate'
+    where
+        ends.disposition in ('closed', 'attempt')
+        {% if not has_mode('max_stand_ins') -%}
+        and ends.batch_group > {{ last_batch_before('attempt.sent_us') }}
+        {% endif -%}
+        and (
+            ends.head.gate.ended.ended_by = 'exception'
+            or (ends.attempt.outcome = 'failed' and ends.attempt.attempt = order_groups.max_attempts)
+        )
 
 ),
 

@@ -71,7 +71,7 @@ unit_tests:
               case when name = 'gone' then 6L else 7L end as batch_id, case when name = 'gone' then 6L when disposition = 'released' then 5L else 7L end as batch_group,
               1L as intake, cast(number as bigint) as place, disposition, case when disposition = 'pending' then 'awaiting_acknowledgement' end as reason,
               disposition = 'pending' as is_ready, {% raw %}{{ moment_of_timer('20L') }}{% endraw %} as ready_at,
-              named_struct('given_up_places', case when disposition = 'head' then 1L end) as head, named_struct('number', 7L) as batch,
+              named_struct('given_up_places', case when disposition = 'head' then 1L end) as head, named_struct('number', 7L, 'clock', timestamp_micros(20)) as batch,
               named_struct(
                   'message_id', name, 'attempt', cast(attempt as bigint), 'sent_us', 10L,
                   'course', named_struct(
@@ -106,3 +106,28 @@ unit_tests:
         ended,released,7,1,,false,false,
         at_once,released,8,1,failures,true,false,
         at_once_again,released,9,2,failures,false,false,
+
+  - name: int_resequencer__messages_in_line__old_batches_are_not_read
+    model: int_resequencer__messages_in_line
+    description: >
+      Batch n ran at time 10 n. The message in flight was sent at 20, so batch 2 released it. The decoy in batch 1 must not be found.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__deliveries: {format: json, path: deliveries}
+        resequencer__rulesets: [{name: orders}]
+    given:
+      - input: ref('resequencer__ledger')
+        format: sql
+        rows: |
+          select {% raw %}{{ ledger_row({
+              'order_group': "'orders'", 'intake': '1L', 'place': '1L', 'batch_id': 'n', 'disposition': 'what',
+              'batch': "if(what in ('batch', 'current'), " ~ row_of('batch', number='n', clock='timestamp_micros(10 * n)') ~ ', null)',
+              'attempt': "if(what = 'flight', " ~ row_of('attempt', attempt='1L', sent_us='20L') ~ ', null)',
+          }) }}{% endraw %}
+          from values
+              ('batch', 1L), ('released', 1L), ('batch', 2L), ('released', 2L), ('batch', 3L), ('flight', 3L), ('current', 3L)
+              as ledger (what, n)
+    expect:
+      rows:
+        - {batch_id: 2}

@@ -127,3 +127,21 @@ def test_an_epoch_waits_for_the_acknowledgement_of_the_one_before(seen):
 @Scenario({"r": {"bake_time": "10s", "start": "auto"}}, messages((-(2**63), 0), (5, 20), (7, 70), (6, 75)))
 def test_a_sequence_that_starts_at_the_lowest_number(seen):
     assert seen.released() == [(-(2**63), 10), (5, 30), (6, 75), (7, 75)]
+
+
+@Scenario(
+    {"r": ACKNOWLEDGED | {"bake_time": "1s"}},
+    [
+        message(2, 1), message(1, 3, message_id="shared"), message(3, 6, message_id="shared"), message(4, 7),
+        message(1, 1, "a", message_id="twin"), message(2, 1, "a"), message(1, 2, "b", message_id="twin"), message(2, 2, "b"),
+    ],
+    [
+        outcome("s-2", "delivered", 4), outcome("shared", "delivered", 8),
+        outcome("twin", "delivered", 3), outcome("twin", "delivered", 9),
+    ],
+)  # fmt: skip
+def test_a_rebuild_gives_outcomes_to_the_same_messages_if_ids_repeat(seen):
+    """The second run no longer sees the late message, or the delivered twin. The rebuild does."""
+    assert seen.released() == [(2, 2), (3, 6), (4, 8)]
+    assert seen.released("a") == [(1, 1), (2, 9)]
+    assert seen.released("b") == [(1, 2), (2, 3)]

@@ -1,6 +1,10 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
-{#- Matches each action to its sequence and each outcome to its message, or rejects it with a reason. -#}
+{#-
+    Matches each action to its sequence and each outcome to its message, or rejects it with a reason.
+    A run sees only open messages, but a rebuild sees all that ever had an id. So it follows the runs' choice among them.
+-#}
+{%- set is_rebuild = has_assigned_outcomes() %}
 with reported as (
 
     select * from {{ ref('int_resequencer__outcomes_and_actions') }}
@@ -92,6 +96,45 @@ named as (
 
 ),
 
+{% if is_rebuild %}
+assigned as (
+
+    -- target: the runs' choice for this outcome, or for the one that it duplicates.
+    select
+        named.*,
+        coalesce(
+            get(filter(earlier.targets, one -> one.input_intake = named.intake and one.input_place = named.place), 0),
+            array_min(earlier.targets)
+        ) as target
+    from named
+    left join ({{ assigned_outcomes() }}) as earlier
+        on
+            size(named.messages) > 1 and named.record.message_id = earlier.message_id
+            and named.record.outcome = earlier.outcome and named.record.`at` = earlier.stated_at
+
+),
+
+narrowed as (
+
+    -- A rejected outcome stays rejected if different messages have its id.
+    select
+        * except (messages, target),
+        case
+            when exists(messages, one -> one.arrival_moment.intake = target.intake and one.arrival_moment.place = target.place)
+                then filter(messages, one -> one.arrival_moment.intake = target.intake and one.arrival_moment.place = target.place)
+            when
+                target is not null and target.intake is null
+                and size(array_distinct(transform(
+                    filter(messages, one -> coalesce(one.sequence_hash = named_key, true)), one -> struct(one.sequence_hash, one.number)
+                ))) > 1
+                then slice(messages, 1, 0)
+            else messages
+        end as messages
+    from assigned
+
+),
+
+{% endif %}
 found as (
 
     -- Picks the message from the named sequence, or else from the one where this id arrived last. The first undelivered one wins.
@@ -108,7 +151,7 @@ found as (
                 ))), found -> try_element_at(found, cast(greatest(least(delivered_before + 1, size(found)), 1) as int))
             ), 1)
         end as message
-    from named
+    from {{ 'narrowed' if is_rebuild else 'named' }}
 
 ),
 
