@@ -2,7 +2,8 @@
     {#- The problem with a delivery or an action on its own, as struct(reason, detail). Null if it is valid. -#}
     case
         when kind = 'unreadable' then named_struct('reason', 'undecodable', 'detail', 'the file cannot be read to its end')
-        when record is null or to_json(record) = '{}' then named_struct('reason', 'undecodable', 'detail', 'neither a delivery nor an action')
+        when record is null or (record.`at` is null and to_json(record) = '{}')
+            then named_struct('reason', 'undecodable', 'detail', 'neither a delivery nor an action')
         when kind = 'delivery' and record.message_id is null then named_struct('reason', 'missing_field', 'detail', 'message_id')
         when kind = 'delivery' and record.outcome is null then named_struct('reason', 'missing_field', 'detail', 'outcome')
         when kind = 'delivery' and record.outcome not in ('delivered', 'failed')

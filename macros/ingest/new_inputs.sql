@@ -25,5 +25,6 @@
         {%- set ns.count = ns.count + files | length + 1 -%}
         {%- do sources.append({'kind': kind, 'input': input, 'files': files, 'number': ns.count - 1}) -%}
     {%- endfor -%}
+    {%- do compile_if_worthwhile(record_estimate(sources | sum('files', start=[]))) -%}
     {%- do return({'number': number, 'has_table': existing is not none, 'sources': sources}) -%}
 {%- endmacro %}

@@ -115,7 +115,8 @@ stopped as (
 
 final as (
 
-    select /*+ repartition({{ partitions_of_batch() }}, sequence_hash) */ * from stopped
+    -- The count must differ from that of verdicts_with_gaps. Otherwise Spark drops that shuffle, and repeats the steps between them.
+    select /*+ repartition({{ (partitions_of_batch() | int + 1) // 2 }}, sequence_hash) */ * from stopped
     where uuid() is not null
 
 )

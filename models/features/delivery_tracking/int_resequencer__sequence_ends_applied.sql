@@ -46,7 +46,9 @@ final as (
     -- unused_places: the release positions that it was assigned but cannot use, because its epoch ended first.
     -- received_by_end: the highest lower number whose first copy arrived before the end. Later arrivals fill no gap.
     select
-        entry.*,
+        entry.* except (sequence_hash),
+        -- Spark knows that the rows are partitioned by this column, but not by the entry's copy of it.
+        sequence_hash,
         delivers,
         sent,
         ended,
