@@ -366,11 +366,12 @@ def advice(lake: Lake, count: int, rounds: int, rows: list[str]) -> list[Measure
     lake.run(arrivals, "history", rulesets=RULESETS, as_of=AS_OF)
 
     def build(models: list[str], policies: int = 0) -> float:
-        return lake.dbt(
+        lake.dbt(
             "run", "--select", *models, schema="history", arrivals_relation=arrivals, arrivals_cursor="position",
             rulesets=RULESETS, as_of=AS_OF, advice=True, advice_slice="10m",
             policies=[{"name": f"p{place}", "bake_time": f"{10 + 20 * place}s"} for place in range(policies)],
         )  # fmt: skip
+        return lake.elapsed()
 
     def read() -> None:
         columns = "ruleset, order_group, sequence_id, message_id, sequence_number, effective_arrived_at, intake, place"

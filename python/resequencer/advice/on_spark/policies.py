@@ -12,16 +12,12 @@ from pyspark.sql import Column, DataFrame, Row, Window
 from pyspark.sql import functions as sf
 
 from resequencer.advice.on_spark.columns import array, coded, remembered
+from resequencer.advice.on_spark.counts import PACKED, packed, summed
 from resequencer.advice.on_spark.lateness import arrived_messages, landed_late, tried_class
 from resequencer.advice.what_if import NEVER_US, Arrivals, Counter, Judged, Measure, Policy, Verdict, judge
 
-_LARGEST_SUM = 2.0**63 - 1024
-"""The largest bigint that a double can represent."""
-
 NamedPolicies = Mapping[str, Sequence[tuple[str, Policy]]]
 """By order group: the policies to try on it, each with its name."""
-
-_COUNTS = "policy int, ruleset int, sequence_class string, measure int, value bigint, count double"
 
 
 def figures(
@@ -84,18 +80,11 @@ def figures(
     if from_us is not None:
         asked_for = _from(asked_for, from_us)
     by_class = asked_for.repartition("order_group", "sequence_id").mapInArrow(
-        _counter(policies, names, rulesets, clock_us), _COUNTS
+        _counter(policies, names, rulesets, clock_us), PACKED
     )
     of_all = by_class.withColumn("sequence_class", sf.lit(None).cast("string"))
-    counted = (
-        (of_all if sequence_class is None else _twice(by_class))
-        # One shuffle serves both the aggregation and the ordered window.
-        .repartition("policy", "ruleset", "sequence_class", "measure")
-        .groupBy("policy", "ruleset", "sequence_class", "measure", "value")
-        .agg(sf.sum("count").alias("count"))
-    )
     return (
-        _summed(counted)
+        summed(of_all if sequence_class is None else _twice(by_class))
         .join(sf.broadcast(session.createDataFrame(_numbered(names), "policy int, name string")), "policy")
         .join(sf.broadcast(session.createDataFrame(_numbered(rulesets), "ruleset int, of string")), "ruleset")
         .withColumns({"policy": sf.col("name"), "ruleset": sf.col("of")})
@@ -223,31 +212,9 @@ def _counter(
             is_one = np.isin(columns["group"], codes)
             part = {name: values[is_one] for name, values in columns.items()}
             for name, counted in _tried(part, tried, clock_us):
-                yield pa.RecordBatch.from_pandas(
-                    counted.assign(
-                        policy=number_of[name],
-                        ruleset=counted["ruleset"] // len(class_names),
-                        sequence_class=np.array(class_names, dtype=object)[
-                            counted["ruleset"] % len(class_names)
-                        ],
-                    )[_SCHEMA.names],
-                    schema=_SCHEMA,
-                    preserve_index=False,
-                )
+                yield packed(counted, number_of[name], class_names)
 
     return count
-
-
-_SCHEMA = pa.schema(
-    [
-        ("policy", pa.int32()),
-        ("ruleset", pa.int32()),
-        ("sequence_class", pa.string()),
-        ("measure", pa.int32()),
-        ("value", pa.int64()),
-        ("count", pa.float64()),
-    ]
-)
 
 
 def _columns(table: pa.Table, rulesets: Sequence[str]) -> tuple[dict[str, Any], list[str], list[str]]:
@@ -343,59 +310,3 @@ def _apart(
     left_us = np.where(verdict == Verdict.RELEASED, left_us, NEVER_US)
     apart = {name: values[~is_decided] for name, values in there.items()}
     return apart, decided | {"verdict": verdict, "left_us": left_us}
-
-
-def _summed(counted: DataFrame) -> DataFrame:
-    """Turn the counts into figures, with one row per policy, ruleset and class."""
-    of_measure = Window.partitionBy("policy", "ruleset", "sequence_class", "measure").orderBy("value")
-    running = counted.withColumns(
-        {
-            "so_far": sf.sum("count").over(of_measure.rowsBetween(Window.unboundedPreceding, 0)),
-            "in_all": sf.sum("count").over(
-                of_measure.rowsBetween(Window.unboundedPreceding, Window.unboundedFollowing)
-            ),
-        }
-    )
-    moment_us = _of(Measure.MOMENT_US, sf.col("value"))
-    span_ms = (sf.max(moment_us) - sf.min(moment_us)) / 1000
-    return running.groupBy("policy", "ruleset", "sequence_class").agg(
-        _total(_of(Measure.VERDICT, sf.col("count"))).alias("message_count"),
-        *(_messages(verdict).alias(f"{verdict.name.lower()}_count") for verdict in Verdict),
-        _total(_of(Measure.WAIT_MS, sf.col("value") * sf.col("count"))).alias("total_wait_ms"),
-        _mean(Measure.WAIT_MS).alias("mean_wait_ms"),
-        _percentile(Measure.WAIT_MS, 95).alias("p95_wait_ms"),
-        _percentile(Measure.WAIT_MS, 99).alias("p99_wait_ms"),
-        sf.try_divide(
-            sf.coalesce(sf.sum(_of(Measure.HELD_FOR_MS, sf.col("count"))), sf.lit(0.0)), span_ms
-        ).alias("mean_buffered"),
-        sf.coalesce(sf.max(_of(Measure.HELD, sf.col("so_far"))).cast("bigint"), sf.lit(0)).alias(
-            "max_buffered"
-        ),
-        _mean(Measure.COMPLETED_MS).alias("mean_completed_ms"),
-        _percentile(Measure.COMPLETED_MS, 95).alias("p95_completed_ms"),
-    )
-
-
-def _of(measure: Measure, column: Column) -> Column:
-    return sf.when(sf.col("measure") == int(measure), column)
-
-
-def _total(column: Column) -> Column:
-    # Waits that began in 1970 can overflow a bigint when summed, so cap the sum.
-    return sf.least(sf.coalesce(sf.sum(column), sf.lit(0.0)), sf.lit(_LARGEST_SUM)).cast("bigint")
-
-
-def _messages(verdict: Verdict) -> Column:
-    return _total(_of(Measure.VERDICT, sf.when(sf.col("value") == int(verdict), sf.col("count"))))
-
-
-def _mean(measure: Measure) -> Column:
-    return sf.try_divide(
-        sf.sum(_of(measure, sf.col("value") * sf.col("count"))), sf.sum(_of(measure, sf.col("count")))
-    )
-
-
-def _percentile(measure: Measure, percent: int) -> Column:
-    """The discrete percentile of a measure."""
-    is_enough = sf.col("so_far") * 100 >= sf.col("in_all") * percent
-    return sf.min(_of(measure, sf.when(is_enough, sf.col("value"))))
