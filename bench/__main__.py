@@ -29,8 +29,9 @@ b, b+          10,000 new arrivals after a long history;   the same after a shor
                b+ adds outcomes
 c              all arrivals in one sequence                the same in many sequences      2,000,000      2
 grow-span,     one sequence with span_to, previous or      a tenth as many messages        200,000        12
-grow-previous, restart
-grow-restart
+grow-previous, restart, or one convoy with outcomes
+grow-restart,
+grow-convoy
 d              a run with 1,000 new messages               equally many trivial models     1,000          1.8
 dc             d over a Spark Connect server that the      as for d                        1,000          1.8
                benchmark starts
@@ -115,7 +116,7 @@ ROWS = {
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
     "k": MILLION, "follow": 0, "p": 0, "soak": 0, "files-clean": 500_000, "files-csv": MILLION, "files-array": 0, "files-old": 0,
-    "served": 0, "first-run": 0, **dict.fromkeys(growth.FOLDS, 200_000),
+    "served": 0, "first-run": 0, **dict.fromkeys(growth.ROWS, 200_000),
 }  # fmt: skip
 """The number of arrivals that are generated for each row."""
 GROUPS = {
@@ -197,8 +198,8 @@ def main() -> None:
             add(measures.after_history(lake, counts["b+"], rounds, acknowledged=True))
         if "c" in chosen:
             add(measures.one_sequence(lake, counts["c"], rounds))
-        for row in (row for row in growth.FOLDS if row in chosen):
-            add(growth.of_one_sequence(lake, row, counts[row], rounds))
+        for row in (row for row in growth.ROWS if row in chosen):
+            add(growth.growth(lake, row, counts[row], rounds))
         if "d" in chosen:
             add(*measures.against_trivial(lake, rounds))
         if "dc" in chosen:
