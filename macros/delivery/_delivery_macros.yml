@@ -134,3 +134,10 @@ macros:
   - name: has_assigned_outcomes
     docs: {show: false}
     description: "Whether this run rebuilds a ledger whose outcomes it can read."
+  - name: outcome_identity
+    docs: {show: false}
+    description: "SQL for the fields that an outcome shares with its duplicates."
+    arguments:
+      - name: input
+        type: string
+        description: "SQL for the outcome (row input)."

@@ -44,6 +44,7 @@
         ).rows -%}
         {%- for row in waiting if row[1] == 'after_clock' -%}{%- do run.waiting.append(row[0] | int) -%}{%- endfor -%}
         {%- set due = waiting | length -%}
+        {%- do run.update({'has_instance_events': 'input' in waiting | map(attribute=1)}) -%}
     {%- endif -%}
     {%- if inputs is not none -%}
         {%- set asked = run_query(
@@ -60,7 +61,7 @@
             ~ ') where intake is null or intake > ' ~ (run.inputs_from or 0)
         ).columns[0].values() -%}
         {%- do run.update({
-            'has_instance_events': asked | length > 0,
+            'has_instance_events': run.has_instance_events or asked | length > 0,
             'names_messages': 'message' in asked,
             'asks_again': 'reroute' in asked or 'backfill' in asked,
             'names_instances': asked
@@ -69,7 +70,8 @@
         }) -%}
     {%- endif -%}
     {%- set changes, correlating = run_query(
-        'select count_if(valid_from_run > ' ~ (last or {}).get('run', 0) ~ "), count_if(parsed.kind = 'instance' or size(parsed.correlate) > 0)"
+        'select count_if(valid_from_run > ' ~ (last or {}).get('run', 0) ~ '),'
+        ~ " count_if(parsed.kind = 'instance' or size(parsed.correlate) > 0)"
         ~ " from (select *, from_json(definition, 'kind string, correlate array<string>') as parsed from " ~ versions ~ ')'
     ).rows[0] if versions is not none else (0, 0) -%}
     {%- do run.update({

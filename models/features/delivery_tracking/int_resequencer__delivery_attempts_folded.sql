@@ -115,7 +115,7 @@ stopped as (
 
 final as (
 
-    -- The count must differ from that of verdicts_with_gaps. Otherwise Spark drops that shuffle, and repeats the steps between them.
+    -- A large batch needs another count than in verdicts_with_gaps. Otherwise Spark drops that shuffle, and repeats the steps before it.
     select /*+ repartition({{ (partitions_of_batch() | int + 1) // 2 }}, sequence_hash) */ * from stopped
     where uuid() is not null
 

@@ -108,9 +108,7 @@ assigned as (
         ) as target
     from named
     left join ({{ assigned_outcomes() }}) as earlier
-        on
-            size(named.messages) > 1 and named.record.message_id = earlier.message_id
-            and named.record.outcome = earlier.outcome and named.record.`at` = earlier.stated_at
+        on size(named.messages) > 1 and {{ outcome_identity('named.record') }} = earlier.identity
 
 ),
 

@@ -5,7 +5,7 @@
     instances may have received its message.
 
     A run sees only open references, but a rebuild sees every message that ever had an id. So a rebuild keeps the runs' verdict on
-    whether an outcome is ambiguous. If it was not, at most one of those references was open, and the others ignore the outcome.
+    whether an outcome is ambiguous. If they accepted it, only one of those references was open, and the others ignore the outcome.
 -#}
 {%- set run = messagebox_run() %}
 -- computed once
@@ -22,23 +22,25 @@ outcomes as (
     select
         reported.*,
         {% if replays_outcomes() -%}
-        reported.at < (
+        judged.reason is null and reported.at < (
             select max(box.batch.until_place) from {{ messagebox_relation() }} as box
             where box.disposition = 'batch'
-        ) as was_clear,
+        ) as was_accepted,
         {% else -%}
-        false as was_clear,
+        false as was_accepted,
         {% endif -%}
         coalesce(concat('u', reported.record.message_uid), concat('i', reported.record.message_id)) as message
     from {{ ref('int_resequencer__box_reports') }} as reported
     inner join wave on {{ within_wave('reported.at') }}
     {% if replays_outcomes() -%}
-    left anti join {{ messagebox_relation() }} as judged
-        on
-            judged.disposition = 'rejected' and judged.reason = 'ambiguous_message'
-            and reported.intake = judged.intake and reported.place = judged.place
+    left join {{ messagebox_relation() }} as judged
+        on judged.disposition = 'rejected' and reported.intake = judged.intake and reported.place = judged.place
     {% endif -%}
-    where reported.fault is null and reported.kind = 'delivery'
+    where
+        reported.fault is null and reported.kind = 'delivery'
+        {%- if replays_outcomes() %}
+        and judged.reason is distinct from 'ambiguous_message'
+        {%- endif %}
 
 ),
 
@@ -132,7 +134,7 @@ meant as (
         collect_set(struct(called.intake, called.place, called.counts_as)) as found,
         collect_set(struct(called.intake, called.place, called.subscription, called.component)) as places,
         max(called.routed_with) as routed_with,
-        max(outcomes.was_clear) and size(collect_set(struct(called.intake, called.place))) > 1 as is_id_reused
+        max(outcomes.was_accepted) and size(collect_set(struct(called.intake, called.place))) > 1 as is_id_reused
     from outcomes
     inner join called on outcomes.message = called.message and (called.at is null or outcomes.at > called.at)
     left join named on outcomes.record.instance_uid = named.instance_uid

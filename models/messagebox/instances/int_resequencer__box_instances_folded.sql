@@ -55,7 +55,8 @@ reports as (
                 startswith(component, concat('l', event.subscription, '/')) and event.what = 'delivered'
                 and lag(event.what) over of_reference is distinct from 'delivered'
                 then 'delivery'
-        end as report
+        end as report,
+        event.what = 'message' and event.mode = 'line' as is_in_line
     from together
     window of_reference as (partition by component, event.intake, event.place, event.subscription order by event)
 
@@ -69,8 +70,7 @@ routines as (
         event,
         case
             when row_number() over in_order = 1 then null
-            when event.mode = 'line' and lag(case when report is null then event.mode <=> 'line' end) ignore nulls over in_order
-                then 'follower'
+            when is_in_line and lag(case when report is null then is_in_line end) ignore nulls over in_order then 'follower'
             else report
         end as routine
     from reports
