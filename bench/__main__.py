@@ -83,6 +83,7 @@ soak           seconds and file counts of many runs on     –                  
                endless sequences
 
 m10, m1k, m10k, m10k/m10 and mp each add a row such as m10-box, which times only the table resequencer__messagebox.
+a+ and m10 each add a hand-written query: a+floor (bench/acknowledged.sql) and m10-floor (bench/routed.sql).
 --only also accepts these groups: rulesets (a10 a1000 amix), acknowledged (a+ b+), advice (f g),
 matching (m10 m1k m10k), routed (mb mo) and messagebox (matching, routed, mp, md, ml and mx).
 To run d over another server: RESEQUENCER_TARGET=connect RESEQUENCER_SPARK_REMOTE=… --only d.
@@ -185,7 +186,7 @@ def main() -> None:
         if rows := [row for row in GROUPS["rulesets"] if row in chosen]:
             add(*measures.with_rulesets(lake, counts[rows[0]], rounds, rows))
         if "a+" in chosen:
-            add(measures.acknowledged(lake, counts["a+"], rounds))
+            add(*measures.acknowledged(lake, counts["a+"], rounds))
         if "a-cold" in chosen:
             add(*cold.against_sort(lake, counts["a-cold"], rounds))
         if "served" in chosen:

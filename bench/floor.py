@@ -52,14 +52,19 @@ def statement(spark: SparkSession, arrivals: str, clock_us: int) -> str:
     )
 
 
-def write(spark: SparkSession, arrivals: str, clock_us: int) -> None:
-    """Write the query's result to a new table, in one commit."""
+def write(spark: SparkSession, arrivals: str, clock_us: int, outcomes: Path | None = None) -> None:
+    """Write the query's result to a new table, in one commit. With outcomes, the query is that of row a+."""
+    query = statement(spark, arrivals, clock_us)
+    if outcomes:
+        query = (
+            Path(__file__).with_name("acknowledged.sql").read_text().format(decided=query, outcomes=outcomes)
+        )
     for name in WHOLE:
         spark.conf.set(name, "false")
     try:
         spark.sql(
             f"create table {TABLE} using delta partitioned by (disposition, batch_group)"
-            f" tblproperties ('delta.dataSkippingNumIndexedCols' = '0') as {statement(spark, arrivals, clock_us)}"
+            f" tblproperties ('delta.dataSkippingNumIndexedCols' = '0') as {query}"
         )
     finally:
         for name in WHOLE:

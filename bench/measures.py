@@ -159,6 +159,14 @@ def _sort(lake: Lake, arrivals: str) -> Callable[[], float]:
     return lambda: seconds(sort)
 
 
+def _by_hand(lake: Lake, arrivals: str, outcomes: Path | None = None) -> Callable[[], float]:
+    def run() -> float:
+        lake.spark.sql(f"drop table if exists {floor.TABLE}")
+        return seconds(lambda: floor.write(lake.spark, arrivals, AS_OF_US, outcomes))
+
+    return run
+
+
 def _memory(lake: Lake) -> str:
     limit = lake.spark.conf.get("spark.driver.memory")
     return f"Java's peak {lake.java_peak_gib():.1f} GiB resident, driver memory {limit}"
@@ -168,10 +176,6 @@ def against_sort(lake: Lake, count: int, rounds: int) -> list[Measure]:
     """a: a whole run compared with Spark's sort, and its ledger compared with the floor (floor.py)."""
     arrivals = arrivals_table(lake, count, min(SEQUENCES, count // 100))
     run = _fresh_run(lake, arrivals)
-
-    def by_hand() -> float:
-        lake.spark.sql(f"drop table if exists {floor.TABLE}")
-        return seconds(lambda: floor.write(lake.spark, arrivals, AS_OF_US))
 
     ledgers: list[float] = []
 
@@ -183,7 +187,7 @@ def against_sort(lake: Lake, count: int, rounds: int) -> list[Measure]:
     sides = {
         "run": own,
         "its ledger": lambda: ledgers[-1],
-        "floor": by_hand,
+        "floor": _by_hand(lake, arrivals),
         "sort": _sort(lake, arrivals),
     }
     sorting = "Spark: read, repartition, sort, write"
@@ -246,7 +250,7 @@ def with_rulesets(lake: Lake, count: int, rounds: int, rows: list[str]) -> list[
     return measures
 
 
-def acknowledged(lake: Lake, count: int, rounds: int) -> Measure:
+def acknowledged(lake: Lake, count: int, rounds: int) -> list[Measure]:
     """a+: a, but each message waits for the outcome of the one before it, and all outcomes are in."""
     arrivals = arrivals_table(lake, count, min(SEQUENCES, count // 100))
     acknowledge(lake.spark, arrivals, lake.home / "outcomes")
@@ -257,9 +261,19 @@ def acknowledged(lake: Lake, count: int, rounds: int) -> Measure:
         7.0,
     )
     run = _fresh_run(lake, arrivals, **_outcomes(lake.home / "outcomes"))
-    measure.pairs.extend(_pairs(run, _sort(lake, arrivals), rounds))
+    hand = Measure("a+floor", f"acknowledged.sql over {count:,} arrivals", measure.against, None)
+    sides = {
+        "floor": _by_hand(lake, arrivals, lake.home / "outcomes"),
+        "run": run,
+        "sort": _sort(lake, arrivals),
+    }
+    for times in in_rounds(sides, rounds):
+        measure.pairs.append((times["run"], times["sort"]))
+        hand.pairs.append((times["floor"], times["sort"]))
     measure.note = _memory(lake)
-    return measure
+    different = floor.differences(lake.spark, "fresh")
+    measure.has_failed, hand.note = different > 0, f"{different:,} rows differ from the ledger"
+    return [measure, hand]
 
 
 def after_history(lake: Lake, count: int, rounds: int, *, acknowledged: bool = False) -> Measure:

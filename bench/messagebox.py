@@ -6,6 +6,7 @@ import json
 import statistics
 from collections.abc import Callable
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from bench.arrivals import BAKE_TIME, generate
@@ -156,8 +157,13 @@ def matching(lake: Lake, count: int, rounds: int, rows: list[str], most: int) ->
     for row, subscriptions in (asked | others).items():
         sides[row] = run(row, subscriptions)
         sides[f"{row}-box"] = partial(boxes.__getitem__, row)
+        if row == "m10":
+            sides["floor"] = partial(_routed_by_hand, lake, source)
     times = list(in_rounds(sides, rounds))
     measures = []
+    if "m10" in asked:
+        pairs = [(one["floor"], one["copy"]) for one in times]
+        measures.append(Measure("m10-floor", f"routed.sql over {count:,} messages", COPY, None, pairs))
     for row, target in (("m10", 3.5), ("m1k", 4.5), ("m10k", 8.0)):
         if row in asked:
             of = f"{count:,} messages, {len(asked[row]):,} subscriptions"
@@ -177,6 +183,21 @@ def matching(lake: Lake, count: int, rounds: int, rows: list[str], most: int) ->
                 )
             )
     return measures
+
+
+def _routed_by_hand(lake: Lake, source: str) -> float:
+    """Seconds of routed.sql. It must give the rows that the run of m10 has just written."""
+    query = Path(__file__).with_name("routed.sql").read_text()
+    query = query.format(messages=source, subscriptions="source.subscriptions_m10")
+    create = f"create table routed.by_hand using delta partitioned by (disposition) as {query}"
+    taken = seconds(lambda: lake.spark.sql(create))
+    digest = (
+        "select count(*), bit_xor(xxhash64(intake, subscription, at_us, disposition)) from routed.{}"
+        " where disposition in ('reference', 'unroutable', 'failure')"
+    )
+    if lake.spark.sql(digest.format("by_hand")).collect() != lake.spark.sql(digest.format(BOX)).collect():
+        raise SystemExit("routed.sql and the MessageBox disagree")
+    return taken
 
 
 def _routed(lake: Lake, schema: str, count: int) -> int:
