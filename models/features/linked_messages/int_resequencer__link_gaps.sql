@@ -12,7 +12,7 @@ with ranges as (
 
 ),
 
-spans as (
+unioned as (
 
     -- One row per range, and per message that reaches below the threshold. A forgotten range is never cut.
     select
@@ -31,6 +31,23 @@ spans as (
         cast(least(position, if(is_behind, null, below)) as decimal(21, 0)) as high
     from {{ ref('int_resequencer__links_taken') }}
     where is_behind or (is_due and not is_covered and first <= below)
+
+),
+
+clipped as (
+
+    -- Nothing is missing above the highest range.
+    select
+        * except (high),
+        least(high, coalesce(max(item.skipped.range_end) over (partition by sequence_hash, epoch), low)) as high
+    from unioned
+
+),
+
+spans as (
+
+    select * from clipped
+    where low < high
 
 ),
 

@@ -10,8 +10,15 @@
 {% endset %}
 with entries as (
 
-    select * from {{ previous_step('contiguous_entries') }}
+    -- Identical rows of a source table have the same moment. All but one are duplicates.
+    select
+        *,
+        is_orderable and row_number() over by_position = 1 as writes_state,
+        is_eligible and kind = 'message' and extras.ready_moment is null
+        and lag(case when kind = 'message' then arrival_moment end) ignore nulls over by_position <=> arrival_moment as is_identical_row
+    from {{ previous_step('contiguous_entries') }}
     where algorithm = 'linked'
+    window by_position as (partition by sequence_hash, sequence_id, epoch order by position, arrival_moment)
 
 ),
 
@@ -69,20 +76,18 @@ found as (
 
     -- One row per entry.
     select
-        entries.* except (skipped, deadline_us, released_before),
-        findings.ready_moment as found_ready_at, findings.reason, findings.settles, findings.was_held,
+        entries.* except (skipped, deadline_us, released_before, is_identical_row),
+        findings.ready_moment as found_ready_at, findings.settles, findings.was_held,
+        if(entries.is_identical_row, 'duplicate', findings.reason) as reason,
         coalesce(entries.released_before, 0) as released_before,
-        entries.is_orderable and row_number() over by_position = 1 as writes_state,
-        entries.is_eligible and entries.kind = 'message' and entries.extras.ready_moment is null and findings.reason is null as is_accepted
+        entries.is_eligible and entries.kind = 'message' and entries.extras.ready_moment is null
+        and findings.reason is null and not entries.is_identical_row as is_accepted
     from entries
     left join findings
         on
-            entries.kind = 'message' and entries.is_eligible
+            entries.kind = 'message' and entries.is_eligible and not entries.is_identical_row
             and entries.sequence_hash = findings.sequence_hash and entries.epoch = findings.epoch
             and entries.arrival_moment = findings.arrival_moment
-    window by_position as (
-        partition by entries.sequence_hash, entries.sequence_id, entries.epoch order by entries.position, entries.arrival_moment
-    )
 
 ),
 

@@ -29,7 +29,7 @@ unit_tests:
     description: >
       Times are in microseconds, and the clock is 20. found: the span 1 to 2 is ready at 5, and 2 is a duplicate. The spans 5 to 8
       and 7 to 9 wait: the first is ready at 30, and the second covers one more number. carried: a message that was ready in an
-      earlier run, followed by 3.
+      earlier run, followed by 3. The row 7 to 9 is there twice.
     overrides:
       vars:
         resequencer__policies: []
@@ -66,7 +66,7 @@ unit_tests:
                   'release_position', case when name = 'carried' and at = 1 then 4L end, 'link', named_struct('linked_by', 'span_to', 'first', cast(first as bigint), 'needs', cast(first - 1 as bigint))
               )), '{% raw %}{{ row_type('extras') }}{% endraw %}') as extras
           from values
-              ('found', 2, 1, 1), ('found', 2, 2, 2), ('found', 8, 5, 3), ('found', 9, 7, 4), ('carried', 2, 1, 1), ('carried', 3, 3, 2)
+              ('found', 2, 1, 1), ('found', 2, 2, 2), ('found', 8, 5, 3), ('found', 9, 7, 4), ('found', 9, 7, 4), ('carried', 2, 1, 1), ('carried', 3, 3, 2)
               as starting (name, position, first, at)
     expect:
       format: dict
@@ -75,5 +75,6 @@ unit_tests:
         - {sequence_id: found, arrival_moment: 'struct(2, 1, 2, 1, 2)', is_accepted: false, is_first_copy: false, writes_state: false, ready_moment: null, release_position: 1}
         - {sequence_id: found, arrival_moment: 'struct(3, 1, 3, 1, 3)', is_accepted: true, is_first_copy: true, writes_state: false, ready_moment: 'struct(30, 1, 30, 1, 30)', release_position: 2}
         - {sequence_id: found, arrival_moment: 'struct(4, 1, 4, 1, 4)', is_accepted: true, is_first_copy: true, writes_state: false, ready_moment: null, release_position: 2}
+        - {sequence_id: found, arrival_moment: 'struct(4, 1, 4, 1, 4)', is_accepted: false, is_first_copy: false, writes_state: false, ready_moment: null, release_position: 2}
         - {sequence_id: carried, arrival_moment: 'struct(1, 1, 1, 1, 1)', is_accepted: false, is_first_copy: false, writes_state: true, ready_moment: 'struct(1, 1, 1, 1, 1)', release_position: 4}
         - {sequence_id: carried, arrival_moment: 'struct(2, 1, 2, 1, 2)', is_accepted: true, is_first_copy: true, writes_state: false, ready_moment: null, release_position: 0}

@@ -9,7 +9,7 @@ with entries as (
 
     select
         sequence_hash, epoch, position, arrival_moment, last, message.body_hash, extras.link.linked_by, extras.link.first,
-        extras.link.needs,
+        extras.link.needs, is_new,
         is_eligible and kind = 'message' and extras.ready_moment is null as is_open,
         -- A sender restart is the deadline of the messages that are held then.
         coalesce(extras.closes_at, {{ deadline_moment() }}) as deadline_moment,
@@ -22,13 +22,14 @@ with entries as (
 
 ),
 
-spans as (
+messages as (
 
     -- follows_at_once: the message needs nothing more. With `previous`, later copies of a key bridge nothing.
     -- The bounds are decimals, because the number below the lowest bigint is one of them.
     select
         * except (is_open, linked_by, body_hash),
         arrival_moment as item,
+        lag(arrival_moment) over copies <=> arrival_moment as is_identical_row,
         coalesce(needs <= threshold, needs is null) as follows_at_once,
         least(cast(first as decimal(20, 0)) - 1, case when needs > threshold or threshold is null then needs end) as low,
         cast(position as decimal(21, 0)) as high,
@@ -39,6 +40,21 @@ spans as (
     from entries
     where is_open
     window copies as (partition by sequence_hash, epoch, position order by arrival_moment)
+
+),
+
+spans as (
+
+    -- A message need not bridge the numbers that the one below it has bridged earlier. This keeps long overlaps cheap.
+    select
+        * except (low, is_identical_row),
+        greatest(low, case
+            when lag(case when copy_reason is null then low end) over upwards <= low and lag(arrival_moment) over upwards < arrival_moment
+                then least(lag(high) over upwards, high - 1)
+        end) as low
+    from messages
+    where not is_identical_row
+    window upwards as (partition by sequence_hash, epoch order by position, arrival_moment)
 
 ),
 
@@ -105,7 +121,7 @@ final as (
 
     select
         sequence_hash, epoch, arrival_moment, first, position, needs, copy_reason, threshold, threshold_us, forgotten_to,
-        is_within_last,
+        is_new, is_within_last,
         last.known_at as last_known_at,
         nullif(passed_at, {{ never() }}) as passed_at
     from passed

@@ -25,6 +25,7 @@ unit_tests:
       Each epoch is a case, and starts at 1. Epoch 1: 3 to 4 waits for 1 to 2. Epoch 2: 2 to 5 overlaps both other spans. Epoch 3: the
       sequence restarts at 20, which is the deadline of 4 to 6, and 2 comes later. Epoch 4: 4 is above the last number. Epoch 5: 14
       names no predecessor, so it also releases 12. The second copy of 12 has no effect.
+      The identical row in epoch 1 is left out.
     overrides:
       vars:
         resequencer__policies: []
@@ -35,7 +36,7 @@ unit_tests:
         rows: |
           select
               'linked' as algorithm, true as is_orderable, true as is_eligible, 'message' as kind, 1L as sequence_hash, 1L as start_position,
-              epoch, position, bigint(null) as deadline_us, named_struct('body_hash', bigint(at)) as message,
+              epoch, position, true as is_new, bigint(null) as deadline_us, named_struct('body_hash', bigint(at)) as message,
               nvl2(at, named_struct('us', bigint(at), 'ingest', 0L, 'arrived_us', 0L, 'intake', 0L, 'place', 0L), null) as arrival_moment,
               named_struct('state', '', 'range_end', 0L) as skipped,
               if(epoch = 4, named_struct(
@@ -47,7 +48,7 @@ unit_tests:
                   'link', named_struct('linked_by', if(epoch = 5, 'previous', 'span_to'), 'first', first, 'needs', needs)
               ) as extras
           from values
-              (1L, 1, 3L, 4L, 2L, null), (1, 2, 1, 2, null, null),
+              (1L, 1, 3L, 4L, 2L, null), (1, 2, 1, 2, null, null), (1, 2, 1, 2, null, null),
               (2, 1, 3, 3, 2, null), (2, 2, 2, 5, 1, null), (2, 3, 1, 2, null, null),
               (3, 10, 4, 6, 3, 20), (3, 21, 2, 2, 1, null),
               (4, 1, 4, 4, 3, null), (4, 2, 1, 3, null, null),

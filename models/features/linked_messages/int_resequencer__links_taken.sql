@@ -4,11 +4,11 @@
 -- computed once
 with passed as (
 
-    -- is_behind: the threshold had passed the message before it arrived.
+    -- is_behind: the threshold had passed the message before it arrived. A shorter bake time cannot do that to a held message.
     select
         *,
-        coalesce(passed_at < arrival_moment, false) as is_behind,
-        coalesce(passed_at >= arrival_moment, false) and copy_reason is null as is_taken
+        is_new and coalesce(passed_at < arrival_moment, false) as is_behind,
+        passed_at is not null and not is_behind and copy_reason is null as is_taken
     from {{ ref('int_resequencer__links_passed') }}
 
 ),
