@@ -18,7 +18,7 @@
                 *,
                 dense_rank() over (partition by sequence_hash, epoch order by bound) as nth
             from {{ spans }}
-                lateral view stack(2, false, low, true, high) bounds as is_inside, bound
+                lateral view inline(array(struct(false as is_inside, low as bound), struct(true as is_inside, high as bound))) bounds
         ) as ranked
     ) as bounded
         lateral view explode(if(is_inside, sequence(below + 1, nth), array(nth))) pieces as piece
