@@ -4,7 +4,7 @@
         `since_us` is SQL over the `attempt` of such a message.
     -#}
     (
-        select coalesce(max(case when batch_us < sent_us or sent_us is null then batch_number end), 0)
+        select coalesce(max(case when compared.batch_us < compared.sent_us or compared.sent_us is null then compared.batch_number end), 0)
         from (
             select
                 batch_number,
@@ -14,7 +14,7 @@
                 select
                     batch.number as batch_number,
                     unix_micros(batch.clock) as batch_us,
-                    min(case when attempt.sent_us is not null then {{ since_us }} end) as since_us
+                    min(case when disposition <> 'batch' and attempt.sent_us is not null then {{ since_us }} end) as since_us
                 from {{ ref('resequencer__ledger') }}
                 where disposition = 'batch' or (disposition in ('flight', 'course') and batch_group = {{ newest_batch_number() }})
                 group by batch.number, batch.clock

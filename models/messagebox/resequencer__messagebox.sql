@@ -142,6 +142,7 @@ open_rows as (
 
 ),
 
+{% if has_instance_events() %}
 change_rows as (
 
     -- References that have changed after routing, and are done.
@@ -201,6 +202,7 @@ instance_rows as (
 
 ),
 
+{% endif %}
 copied_rows as (
 
     -- Carried rows that had no event in this batch.

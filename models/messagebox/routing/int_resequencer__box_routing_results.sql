@@ -15,17 +15,19 @@ with matched as (
 
 ),
 
+{% if has_instance_events() %}
 heard as (
 
     -- Messages that a waiting instance received in this batch.
     select distinct
         given.reference.intake,
         given.reference.place
-    from (select explode(life.refs) as reference from {{ instance_step('int_resequencer__box_instances_folded') }}) as given
+    from (select explode(life.refs) as reference from {{ ref('int_resequencer__box_instances_folded') }}) as given
     where given.reference.is_new
 
 ),
 
+{% endif %}
 enlisted as (
 
     select
