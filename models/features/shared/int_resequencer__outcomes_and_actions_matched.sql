@@ -2,7 +2,7 @@
 
 {#-
     Matches each action to its sequence and each outcome to its message, or rejects it with a reason.
-    A run sees only open messages, but a rebuild sees all that ever had an id. So it follows the runs' choice among them.
+    A run sees only open messages, but a rebuild sees every message with the outcome's id. So it follows the runs' choice among them.
 -#}
 {%- set is_rebuild = has_assigned_outcomes() %}
 with reported as (

@@ -6,7 +6,7 @@
 
     Each step of the machine reads all open references. Most events of a convoy need no step, because they change nothing for other
     messages: further messages, `delivered` outcomes and reports of progress. These routine events are applied together, after the
-    last other event before them.
+    last other event before them. The component of a convoy is named l<subscription>/<correlation>.
 -#}
 {%- set finished = {'refs': "result.queue = 'done'", 'spells': 'result.until_place is not null', 'steps': 'true', 'answers': 'true'} %}
 -- computed once
