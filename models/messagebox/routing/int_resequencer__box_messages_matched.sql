@@ -130,8 +130,8 @@ correlated as (
             m.subscription, m.version, m.matched_group, m.is_stopped, m.is_unrouted, m.is_once, m.is_acknowledged, m.mode,
             {{ lacks_correlation('m.correlate', 'promoted') }} as is_missing,
             case
-                when {{ lacks_correlation('m.correlate', 'promoted') }} then null
                 when size(m.correlate) = 0 then '{}'
+                when {{ lacks_correlation('m.correlate', 'promoted') }} then null
                 else concat(case when m.mode = 'line' then 'line ' else '' end, {{ correlation_of('m.correlate', 'promoted') }})
             end as correlation
         )) as matches

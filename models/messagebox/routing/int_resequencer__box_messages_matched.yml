@@ -51,7 +51,7 @@ unit_tests:
               {%- for name in [
                   'eq number 1000', 'eq text 1000', 'eq boolean true', 'eq~ text eu', 'ne text eu', 'ne number 5', 'in text eu|us', 'in number 1|2', 'not_in text eu|us', 'lt number 7', 'le number 7',
                   'gt number 1000', 'gt text 1000', 'gt number 5', 'ge number 5', 'ge time 1769860800000000', 'exists boolean true', 'exists boolean false', 'bits number 6', 'prefix text ab', 'prefix~ text ab',
-                  'suffix text bc', 'contains text b', 'pattern text ^a.c$',
+                  'suffix text bc', 'contains text b', 'pattern text ^a.c$', 'contains~ text b', 'ne boolean true',
               ] %}
               {%- set operator, type, operands = name.split(' ') %}
               select '{{ name }}' as name, named_struct('property', 'v', 'operator', '{{ operator | replace('~', '') }}', 'operands', array(
@@ -90,13 +90,15 @@ unit_tests:
                   'eq boolean true': ['TRUE', 'false', '1'],
                   'exists boolean true': ['x', 'empty', 'nil', '-'],
                   'exists boolean false': ['x', 'empty', 'nil', '-'],
-                  'bits number 6': ['7', '6.0', '5', 'x'],
+                  'bits number 6': ['7', '6.0', '-1', '5', 'x', '6.5', '1e19'],
+                  'contains~ text b': ['ABC', 'AC'],
+                  'ne boolean true': ['false', 'true', 'x'],
                   'prefix text ab': ['abc', 'ABC', 'nil'],
                   'prefix~ text ab': ['ABC', 'bc'],
                   'suffix text bc': ['abc', 'bcd'],
                   'contains text b': ['abc', 'axc'],
                   'pattern text ^a.c$': ['axc', 'xabc'],
-                  'ge time 1769860800000000': ['2026-01-31T13:00:00+01:00', '2026-01-31T11:59:59Z', 'x'],
+                  'ge time 1769860800000000': ['2026-01-31T13:00:00+01:00', '2027-01-01T00:00:00Z', '2026-01-31T11:59:59Z', 'x'],
               }.items() %}
               {%- for value in values %}
               select '{{ name }}' as only_subscription, '{{ value }}' as value union all
@@ -126,13 +128,15 @@ unit_tests:
             'eq boolean true': (['TRUE'], ['false', '1']),
             'exists boolean true': (['x', 'empty'], ['nil', '-']),
             'exists boolean false': (['nil', '-'], ['x', 'empty']),
-            'bits number 6': (['7', '6.0'], ['5', 'x']),
+            'bits number 6': (['7', '6.0', '-1'], ['5', 'x', '6.5', '1e19']),
+            'contains~ text b': (['ABC'], ['AC']),
+            'ne boolean true': (['false'], ['true', 'x']),
             'prefix text ab': (['abc'], ['ABC', 'nil']),
             'prefix~ text ab': (['ABC'], ['bc']),
             'suffix text bc': (['abc'], ['bcd']),
             'contains text b': (['abc'], ['axc']),
             'pattern text ^a.c$': (['axc'], ['xabc']),
-            'ge time 1769860800000000': (['2026-01-31T13:00:00+01:00'], ['2026-01-31T11:59:59Z', 'x']),
+            'ge time 1769860800000000': (['2026-01-31T13:00:00+01:00', '2027-01-01T00:00:00Z'], ['2026-01-31T11:59:59Z', 'x']),
         }.items() %}
         {%- set operator, type, operands = name.split(' ') %}
         {%- for value in met_by %}
