@@ -69,12 +69,15 @@
                 | length > 0,
         }) -%}
     {%- endif -%}
-    {%- set changes, correlating = run_query(
+    {%- set changes, correlating, unrouted, properties = run_query(
         'select count_if(valid_from_run > ' ~ (last or {}).get('run', 0) ~ '),'
-        ~ " count_if(parsed.kind = 'instance' or size(parsed.correlate) > 0)"
-        ~ " from (select *, from_json(definition, 'kind string, correlate array<string>') as parsed from " ~ versions ~ ')'
-    ).rows[0] if versions is not none else (0, 0) -%}
+        ~ " count_if(parsed.kind = 'instance' or size(parsed.correlate) > 0), count_if(parsed.is_unrouted),"
+        ~ ' to_json(array_union(flatten(collect_set(flatten(parsed.groups).property)), flatten(collect_set(parsed.correlate))))'
+        ~ ' from (select *, from_json(definition, ' ~ sql_text(box_type('definition')) ~ ') as parsed from ' ~ versions ~ ')'
+    ).rows[0] if versions is not none else (0, 0, 0, 'null') -%}
     {%- do run.update({
+        'has_unrouted': unrouted > 0,
+        'properties': fromjson(properties),
         'has_instance_events': run.has_instance_events or correlating > 0 or is_rebuild or run.is_continued
             or (changes > 0 and last is not none),
         'is_idle': last is not none and not is_rebuild and not run.is_continued and newest.intake is none and reported.intake is none

@@ -555,3 +555,6 @@ macros:
   - name: has_instance_events
     docs: {show: false}
     description: "Whether this run needs the instance fold."
+  - name: properties_to_match
+    docs: {show: false}
+    description: "SQL for a map of the promoted properties that subscriptions match or correlate by. A value can be null."

@@ -11,6 +11,8 @@
           names_messages               there are outcomes that name a message by its uid
           names_instances              there are actions or outcomes that name an instance
           has_instance_events          there may be outcomes, actions, changed subscriptions, convoys or waiting instances
+          has_unrouted                 some version of a subscription has `match: unrouted`
+          properties                   the properties that any version of a subscription matches or correlates by
           is_idle                      there is nothing to route, and nothing was reported
           is_rebuild                   --full-refresh
     -#}

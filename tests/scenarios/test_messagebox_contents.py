@@ -170,12 +170,28 @@ THROUGH_PIPELINES = [
     record("other", body=ORDER, properties={**CONTEXT, "entity": "http"}, message_type="t"),
     record("bare", body="b"),
 ]
+# Subscriptions, and which of those records they get.
+BY_PROPERTY = {
+    "promoted": ({"amount": 7}, {"edi", "other"}),
+    "unpromoted": ({"colour": "red", "it's \\ ${x}": {"exists": False}}, {"other"}),
+    "absent": ({"amount": {"exists": False}, "region": {"exists": False}}, {"ftp", "part", "no xml", "bare"}),
+    "typed": ({"message_type": "http://a#Order", "entity": "edi"}, {"edi", "part"}),
+    "by_system": (
+        {
+            "message_id": "other", "sequence_id": "other", "sequence_number": 1, "is_last": False,
+            "sequence_total": {"exists": False}, "file_path": {"suffix": "pipelines.json"},
+            "arrived_at": {"prefix": "2026-01-01T00:00:00.000000Z"},
+        },
+        {"other"},
+    ),
+}  # fmt: skip
 
 
 @pytest.fixture(scope="module")
 def shared(lake, tmp_path_factory) -> Project:
     """One run over the records of several tests."""
-    variables = {"subscriptions": SUBSCRIPTIONS, "pipelines": PIPELINES, "publisher": PUBLISHER}
+    by_property = [{"name": name, "match": [group]} for name, (group, _) in BY_PROPERTY.items()]
+    variables = {"subscriptions": [*SUBSCRIPTIONS, *by_property], "pipelines": PIPELINES, "publisher": PUBLISHER}
     project = Project.in_folder(tmp_path_factory.mktemp("contents"), variables=variables)
     for name, records in {"parts": PARTS, "hostile": HOSTILE, "pipelines": THROUGH_PIPELINES}.items():
         project.land(f"{name}.json", records)
@@ -279,6 +295,16 @@ def test_parts_by_expression(box: Project) -> None:
     assert detail.startswith("parts cannot be computed")
     refused = box.invoke("run", "--select", *MODELS, columns={"parts": "map('a', body)"})
     assert "resequencer__columns.parts" in failure_text(refused)
+
+
+def test_only_promoted_and_system_properties_route(shared):
+    routed = shared.query(
+        "select subscription, p.message_id from {s}.resequencer__messagebox"
+        " join {s}.int_resequencer__publications as p using (intake, place)"
+        " where disposition = 'reference' and p.file_path like '%pipelines.json'"
+    )
+    for name, (_, expected) in BY_PROPERTY.items():
+        assert {row["message_id"] for row in routed if row["subscription"] == name} == expected, name
 
 
 def test_pipelines(shared: Project, read_once) -> None:

@@ -112,7 +112,7 @@ def test_a_length_that_no_memory_holds(project: Project, settings: dict[str, Any
 @pytest.mark.parametrize("where", ["match", "pipeline", "key"])
 def test_a_text_that_is_too_long_for_a_subscription(project: Project, where: str) -> None:
     def set_pattern(pattern: str) -> None:
-        asked = {"message_type": {"pattern": pattern} if where == "match" else {"prefix": "ab"}}
+        asked = {"message_type": {"pattern": pattern}} if where == "match" else "all"
         key = {"key": "##body####sequence_number##", "key_substitution": f"s/{pattern[:-1]}//"}
         project.variables["subscriptions"] = [
             {"name": "some", "match": asked, "ordered": key if where == "key" else {}}

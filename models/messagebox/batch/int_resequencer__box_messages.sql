@@ -18,7 +18,7 @@ final as (
         publications.message_uid,
         publications.message_id,
         unix_micros(publications.arrived_at) as arrived_us,
-        publications.promoted,
+        {{ properties_to_match() }} as promoted,
         runs.run,
         runs.clock_before
     from publications

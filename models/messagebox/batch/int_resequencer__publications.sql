@@ -134,7 +134,12 @@ final as (
         _{{ column }} as {{ column }},
         {% endfor -%}
         arrived_at,
-        raw_record
+        raw_record,
+        sequence_id,
+        sequence_number,
+        sequence_total,
+        is_last,
+        file_path
     from named
 
 )

@@ -58,6 +58,16 @@ models:
         description: When it reached the resequencer (UTC).
       - name: raw_record
         description: The record as it landed. It identifies a record that has to be set aside.
+      - name: sequence_id
+        description: The sequence id of the record, after forwarding.
+      - name: sequence_number
+        description: Its sequence number, as text.
+      - name: sequence_total
+        description: The number of messages that it announces for its sequence.
+      - name: is_last
+        description: Whether it is flagged as the last of its sequence.
+      - name: file_path
+        description: The file that it landed in. Null for a table that is read in place.
 
 unit_tests:
   - name: int_resequencer__publications__parts

@@ -55,7 +55,7 @@ routed as (
     select alone.*
     from alone
     left anti join got_by_others on alone.intake = got_by_others.intake and alone.place = got_by_others.place
-    where alone.is_unrouted
+    where {{ 'alone.is_unrouted' if messagebox_run().get('has_unrouted', true) else 'false' }}
 
 ),
 
