@@ -46,7 +46,7 @@
         'inputs_to': ([reported.intake, batch.inputs_to] | reject('none') | list or [none]) | max,
     }) -%}
     {%- do batch.update(look_back(batch, last.get('arrivals_version'))) -%}
-    {%- if settings().actions is not none and inputs is not none -%}
+    {%- if inputs is not none -%}
         {%- do take_actions(inputs, batch) -%}
     {%- endif -%}
     {#- These fields only determine the bake time of the next batch. They change no verdict. -#}
@@ -71,7 +71,7 @@
             )
         ) -%}
         {%- do compile_if_worthwhile(
-            newest['count'] + batch.found + batch.get('entered', 0) + reported['count'] + carried.open + carried.closed
+            [newest['count'] + batch.found, batch.get('entered', 0)] | max + reported['count'] + carried.open + carried.closed
         ) -%}
         {%- do carry_messages_whole() -%}
     {%- endif -%}

@@ -107,3 +107,6 @@ macros:
       - name: spans
         type: string
         description: "Name of the relation with the spans."
+  - name: may_have_actions
+    docs: {show: false}
+    description: "Whether this batch may have an operator action, or a number that one has filled."

@@ -99,15 +99,17 @@ judged as (
 stopped as (
 
     -- stops: the failed messages that block the sequence, lowest first. awaited: the first message that waits for an outcome.
+    -- Only an unsent message still needs its reports.
     select
-        *,
+        * except (start, reports, holds, by_the_clock, on_failure, max_attempts, retry_us, expire_us),
+        case when course is null then reports end as reports,
         array_sort(collect_list(
             case
                 when course.is_failed and ended_at is null
                     then struct(release_position, number, case when course.is_dead then 'parked' else 'suspended' end as reason)
             end
         ) over (partition by sequence_hash)) as stops,
-        min(case when start is not null and ended_at is null and not course.is_settled then struct(release_position, number) end)
+        min(case when ended_at is null and not course.is_settled then struct(release_position, number) end)
             over (partition by sequence_hash) as awaited
     from judged
 

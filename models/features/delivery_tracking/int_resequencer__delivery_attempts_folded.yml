@@ -7,8 +7,8 @@ models:
     columns:
       - name: sequence_hash
         description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
-      - name: start
-        description: The delivery state of the message from earlier runs, or a new state (row course). Null if it has not been sent.
+      - name: reports
+        description: The outcomes of a message that has not been sent. Null if it has.
       - name: ended_at
         description: "When its epoch was ended, in this run or before. Null if it was not."
       - name: said

@@ -24,7 +24,7 @@
         'due', course.due,
         'final_at', course.final_at,
         'ended', ended_at,
-        'waiting', case when start is null then reports when is_finished then slice(reports, 1, 0) else course.waiting end,
+        'waiting', case when course is null then reports when is_finished then array() else course.waiting end,
         'counted', coalesce(course.counted, array()),
         'heard', case when said.attempts is not null then struct(said.attempts, said.is_failing, said.is_over, said.is_again) end
     )
@@ -123,7 +123,7 @@ asked as (
             )
         ) as effects
     from courses
-    where size(actions) > 0
+    where {{ 'size(actions) > 0' if may_have_actions() else 'false' }}
     group by sequence_hash
 
 ),

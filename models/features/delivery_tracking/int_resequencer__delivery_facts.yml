@@ -36,7 +36,7 @@ unit_tests:
               named_struct(
                   'message_id', cast(null as string), 'ruleset', cast(null as string), 'raw_record', cast(null as string), 'aside', cast(null as {% raw %}{{ row_type('attempt') }}{% endraw %})
               ) as followed,
-              name in ('open', 'waits') as is_followed, false as is_finished, case when name in ('open', 'waits', 'failed') then 'started' end as start, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as ended_at,
+              name in ('open', 'waits') as is_followed, false as is_finished, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as ended_at,
               cast(null as {% raw %}{{ row_type('heard') }}{% endraw %}) as said, cast(null as struct<moment: {% raw %}{{ row_type('moment') }}{% endraw %}>) as ended, {% raw %}{{ moment_of_timer('cast(opened as bigint)') }}{% endraw %} as opened_at,
               transform(cast(array() as array<string>), one -> cast(named_struct(
                   'moment', {% raw %}{{ moment_of_timer("cast(split_part(one, ' ', 2) as bigint)") }}{% endraw %}, 'what', split_part(one, ' ', 1), 'fingerprint', one,

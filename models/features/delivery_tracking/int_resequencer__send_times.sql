@@ -20,11 +20,7 @@ with settling as (
 
 batch as (
 
-    select
-        clock_us,
-        previous,
-        previous_clock_us
-    from {{ ref('int_resequencer__current_batch') }}
+    select {{ moment_after('clock_us') }} as by_the_clock from {{ ref('int_resequencer__current_batch') }}
 
 ),
 
@@ -50,9 +46,8 @@ gathered as (
                     )
             end
         ) over (partition by settling.sequence_hash) as holding,
-        {{ moment_after('batch.clock_us') }} as by_the_clock
+        (select batch.by_the_clock from batch) as by_the_clock
     from settling
-    cross join batch
 
 ),
 

@@ -4,6 +4,8 @@
     Finds the earliest end of each epoch. Actions and expiry have their own moments. A last failure with on_failure: terminate takes
     effect no earlier than its message was sent. An end does not affect the releases before it.
 -#}
+{%- set can_end = may_have_actions() or has_mode('expire_us') or has_mode('partial_us')
+    or 'terminate' in order_groups().values() | map(attribute='on_failure') %}
 with sent as (
 
     select * from {{ ref('int_resequencer__send_times') }}
@@ -125,14 +127,16 @@ final as (
 
     -- passed: the highest position that was released when the epoch ended.
     select
-        * except (settled_at, given_up_at, is_holding, floor, ends_at, left_up_to),
+        * except (settled_at, given_up_at, is_holding, floor, ends_at, left_up_to, before, endings),
         case
             when before.ended is not null then before.passed
             when ended.moment = ends_at then left_up_to
+            {% if can_end -%}
             when ended is not null then coalesce(
                 min(case when ready_moment <= ended.moment and not is_sent then entry.position end) over whole_epoch - 1,
                 max(greatest(case when passes_at <= ended.moment then entry.position end, entry.threshold)) over whole_epoch
             )
+            {%- endif %}
         end as passed
     from judged
     window whole_epoch as (partition by sequence_hash, epoch)

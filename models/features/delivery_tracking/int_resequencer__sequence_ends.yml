@@ -7,8 +7,6 @@ models:
     columns:
       - name: sequence_hash
         description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
-      - name: before
-        description: The delivery state of its epoch after the previous batch (row delivery_state).
       - name: opened_at
         description: "When its epoch began."
       - name: last_activity_us
