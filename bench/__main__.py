@@ -29,9 +29,11 @@ b, b+          10,000 new arrivals after a long history;   the same after a shor
                b+ adds outcomes
 c              all arrivals in one sequence                the same in many sequences      2,000,000      2
 grow-span,     one sequence with span_to, previous or      a tenth as many messages        200,000        12
-grow-previous, restart, or one convoy with outcomes
-grow-restart,
-grow-convoy
+grow-previous, restart, or one convoy with outcomes, or
+grow-restart,  with outcomes and actions
+grow-convoy,
+grow-actions
+grow-view      the processors' view after many sequences   after a tenth as many           200,000        12
 d              a run with 1,000 new messages               equally many trivial models     1,000          1.8
 dc             d over a Spark Connect server that the      as for d                        1,000          1.8
                benchmark starts
@@ -41,7 +43,7 @@ poison         a run over JSON files in which 1            no bad records       
                (poison-aside)
 m10, m1k,      a run with 10, 1,000 or 10,000              a read and write of the same    1,000,000      3.5, 4.5, 8
 m10k           subscriptions from a table                  messages
-m10k/m10       a run with 10,000 subscriptions             10 with equally many            (with m10k)    2
+m10k/m10       a run with 10,000 subscriptions             10 with equally many            1,000,000      2
                                                            references
 mb             10,000 new messages after 5 million routed  the same after 50,000           5,000,000      1.15
                ones
@@ -85,7 +87,7 @@ soak           seconds and file counts of many runs on     –                  
 m10, m1k, m10k, m10k/m10 and mp each add a row such as m10-box, which times only the table resequencer__messagebox.
 a+ and m10 each add a hand-written query: a+floor (bench/acknowledged.sql) and m10-floor (bench/routed.sql).
 --only also accepts these groups: rulesets (a10 a1000 amix), acknowledged (a+ b+), advice (f g),
-matching (m10 m1k m10k), routed (mb mo) and messagebox (matching, routed, mp, md, ml and mx).
+matching (m10 m1k m10k m10k/m10), routed (mb mo) and messagebox (matching, routed, mp, md, ml and mx).
 To run d over another server: RESEQUENCER_TARGET=connect RESEQUENCER_SPARK_REMOTE=… --only d.
 """
 
@@ -115,7 +117,7 @@ MILLION = 1_000_000
 ROWS = {
     "a": 2 * MILLION, "a-plain": 2 * MILLION, "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
-    "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
+    "m10k/m10": MILLION, "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
     "k": MILLION, "follow": 0, "p": 0, "soak": 0, "files-clean": 500_000, "files-csv": MILLION, "files-array": 0, "files-old": 0,
     "served": 0, "first-run": 0, **dict.fromkeys(growth.ROWS, 200_000),
 }  # fmt: skip
@@ -124,7 +126,7 @@ GROUPS = {
     "rulesets": ["a10", "a1000", "amix"],
     "acknowledged": ["a+", "b+"],
     "advice": ["f", "g"],
-    "matching": ["m10", "m1k", "m10k"],
+    "matching": ["m10", "m1k", "m10k", "m10k/m10"],
     "routed": ["mb", "mo"],
 }
 GROUPS["messagebox"] = [*GROUPS["matching"], *GROUPS["routed"], "mp", "md", "ml", "mx"]

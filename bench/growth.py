@@ -1,28 +1,37 @@
-"""How the cost of a run grows with the length of one sequence or convoy."""
+"""How the cost of a run grows with the length of one sequence or convoy, and that of a view with history."""
 
 from __future__ import annotations
 
 from functools import partial
 from typing import Any
+from uuid import NAMESPACE_URL, UUID, uuid5
 
 from bench.arrivals import BAKE_TIME, generate
-from bench.lake import Lake
+from bench.lake import Lake, seconds
 from bench.measures import AS_OF, Measure, in_rounds
-from bench.messagebox import BOX, messages
+from bench.messagebox import BOX, LEDGER, messages
 
 OPTIONS: dict[str, dict[str, Any]] = {
     "grow-span": {"span_to": "##sequence_number##"},
     "grow-previous": {"previous": "##before##"},
     "grow-restart": {"restart": {"backward": 10**9}},
 }
-ROWS = [*OPTIONS, "grow-convoy"]
+IN_LINE = "int_resequencer__in_line"
+ROWS = [*OPTIONS, "grow-convoy", "grow-actions", "grow-view"]
 
 
 def growth(lake: Lake, row: str, count: int, rounds: int) -> Measure:
-    """A first run over `count` messages, compared with a tenth as many."""
+    """The cost of `count` messages, compared with a tenth as many."""
     lake.spark.sql("create database if not exists source")
-    run = partial(_sequence, lake, OPTIONS[row]) if row in OPTIONS else partial(_convoy, lake)
-    measure = Measure(row, f"a run over one sequence of {count:,} messages", f"of {count // 10:,}", 12)
+    runs: dict[str, partial[float]] = {
+        **{name: partial(_sequence, lake, options) for name, options in OPTIONS.items()},
+        "grow-convoy": partial(_convoy, lake, False),
+        "grow-actions": partial(_convoy, lake, True),
+        "grow-view": partial(_view, lake),
+    }
+    run = runs[row]
+    what = "the processors' view after" if row == "grow-view" else "a run over one sequence of"
+    measure = Measure(row, f"{what} {count:,} messages", f"{count // 10:,} messages", 12)
     sides = {"short": partial(run, count // 10), "long": partial(run, count)}
     measure.pairs.extend((one["long"], one["short"]) for one in in_rounds(sides, rounds))
     return measure
@@ -45,21 +54,59 @@ def _sequence(lake: Lake, options: dict[str, Any], size: int) -> float:
     return lake.elapsed()
 
 
-def _convoy(lake: Lake, size: int) -> float:
-    """Seconds for one convoy. All its messages are queued before the first is delivered."""
-    table, outcomes = f"source.convoy_of_{size}", lake.home / f"convoy_of_{size}"
-    if not lake.spark.catalog.tableExists(table):
-        lake.spark.sql(f"create table {table} using delta as {messages(0, size)}")
-        lake.spark.sql(
-            f"select message_id, 'delivered' as outcome, arrived_at + interval 30 days as at from {table}"
-        ).write.parquet(str(outcomes))
+def _convoy(lake: Lake, has_actions: bool, size: int) -> float:
+    """Seconds for one convoy. All its messages are queued before the first is delivered.
+
+    With `has_actions`, the host also reports a change of state for each message.
+    """
+    table = f"source.convoy_of_{size}"
+    lake.spark.sql(f"create table if not exists {table} using delta as {messages(0, size)}")
+    fields = {"deliveries": "message_id, 'delivered' as outcome"}
+    if has_actions:
+        instance = _uid("instance", f"{_uid('message', 'm0')}/{_uid('subscription', 'convoy')}")
+        fields["actions"] = (
+            "message_id as action_id, if(position % 2 = 0, 'begin', 'dehydrate') as action,"
+            f" 'host' as process_id, '{instance}' as instance_uid"
+        )
+    settings: dict[str, Any] = {"message_identity": "message_id"} if has_actions else {}
+    for kind, columns in fields.items():
+        path = str(lake.home / f"convoy_{kind}")
+        inputs = lake.spark.sql(f"select {columns}, arrived_at + interval 30 days as at from {table}")
+        inputs.write.mode("overwrite").parquet(path)
+        settings[kind] = {"format": "parquet", "path": path}
     lake.drop("grown")
-    lake.run(
-        table, "grown", "--select", f"+{BOX}", as_of=AS_OF,
-        subscriptions=[{"name": "convoy", "match": "all", "correlate": ["is_last"], "delivery": "acknowledged"}],
-        deliveries={"format": "parquet", "path": str(outcomes)},
-    )  # fmt: skip
-    done = lake.spark.table(f"grown.{BOX}").where("disposition = 'change' and queue = 'done'").count()
-    if done != size:
-        raise SystemExit(f"only {done:,} of {size:,} messages are delivered")
+    convoy = {"name": "convoy", "match": "all", "correlate": ["is_last"], "delivery": "acknowledged"}
+    lake.run(table, "grown", "--select", f"+{BOX}", as_of=AS_OF, subscriptions=[convoy], **settings)
+    box = lake.spark.table(f"grown.{BOX}")
+    applied = box.where("(disposition = 'change' and queue = 'done') or disposition = 'applied'").count()
+    if applied != size * len(fields):
+        raise SystemExit(f"only {applied:,} of {size * len(fields):,} outcomes and actions are applied")
     return lake.elapsed()
+
+
+def _uid(kind: str, name: str) -> UUID:
+    return uuid5(uuid5(uuid5(NAMESPACE_URL, "resequencer/messagebox"), kind), name)
+
+
+def _view(lake: Lake, size: int) -> float:
+    """Seconds to read the messages in flight, after `size` messages in closed sequences of ten."""
+    schema, table = f"closed_{size}", f"source.closed_{size}"
+    if not lake.spark.catalog.tableExists(table):
+        for first, count, day in ((0, size, "2026-01-01"), (size, 100, "2026-01-02")):
+            rows = lake.spark.range(first, first + count).selectExpr(
+                "id as position", "string(id) as message_id", "string(id div 10) as sequence_id",
+                "id % 10 + 1 as sequence_number", "id % 10 = 9 as is_last", f"timestamp '{day}' as arrived_at",
+            )  # fmt: skip
+            rows.write.format("delta").mode("append").saveAsTable(table)
+            if not first:
+                outcomes = rows.selectExpr("message_id", "'delivered' as outcome", f"'{day}T01:00:00Z' as at")
+                outcomes.write.parquet(str(lake.home / schema))
+            lake.run(
+                table, schema, "--select", f"+{IN_LINE}", as_of=f"{day}T12:00:00Z",
+                rulesets=[{"name": "bench", "delivery": "acknowledged"}],
+                deliveries={"format": "parquet", "path": str(lake.home / schema)},
+            )  # fmt: skip
+        closed = lake.spark.table(f"{schema}.{LEDGER}").where("disposition = 'closed'").count()
+        if (closed, lake.spark.table(f"{schema}.{IN_LINE}").count()) != (size // 10, 100):
+            raise SystemExit("the old sequences are not closed, or the new messages are not in line")
+    return seconds(lambda: lake.spark.table(f"{schema}.{IN_LINE}").collect())

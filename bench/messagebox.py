@@ -151,8 +151,8 @@ def matching(lake: Lake, count: int, rounds: int, rows: list[str], most: int) ->
         )
 
     asked = {"m10": by_region(), "m1k": mixed(most // 10), "m10k": mixed(most)}
-    asked = {row: asked[row] for row in rows}
-    others = {"ten": for_most()} if "m10k" in rows else {}
+    asked = {row: asked[row] for row in (name.partition("/")[0] for name in rows)}
+    others = {"ten": for_most()} if "m10k/m10" in rows else {}
     sides: dict[str, Callable[[], float]] = {"copy": copy}
     for row, subscriptions in (asked | others).items():
         sides[row] = run(row, subscriptions)
@@ -171,7 +171,7 @@ def matching(lake: Lake, count: int, rounds: int, rows: list[str], most: int) ->
                 measure = Measure(name, what, COPY, target, [(one[name], one["copy"]) for one in times])
                 measure.note = f"{references[row] / count:.2f} references per message"
                 measures.append(measure)
-    if "m10k" in asked:
+    if others:
         for suffix, what in (("", "one run"), ("-box", f"{BOX} of one run")):
             measures.append(
                 Measure(
