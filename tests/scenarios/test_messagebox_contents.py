@@ -191,7 +191,11 @@ BY_PROPERTY = {
 def shared(lake, tmp_path_factory) -> Project:
     """One run over the records of several tests."""
     by_property = [{"name": name, "match": [group]} for name, (group, _) in BY_PROPERTY.items()]
-    variables = {"subscriptions": [*SUBSCRIPTIONS, *by_property], "pipelines": PIPELINES, "publisher": PUBLISHER}
+    variables = {
+        "subscriptions": [*SUBSCRIPTIONS, *by_property],
+        "pipelines": PIPELINES,
+        "publisher": PUBLISHER,
+    }
     project = Project.in_folder(tmp_path_factory.mktemp("contents"), variables=variables)
     for name, records in {"parts": PARTS, "hostile": HOSTILE, "pipelines": THROUGH_PIPELINES}.items():
         project.land(f"{name}.json", records)
