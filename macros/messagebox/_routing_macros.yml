@@ -558,3 +558,10 @@ macros:
   - name: properties_to_match
     docs: {show: false}
     description: "SQL for a map of the promoted properties that subscriptions match or correlate by. A value can be null."
+  - name: life_in_rows
+    docs: {show: false}
+    description: "Splits the state of a component into rows that fit into memory."
+    arguments:
+      - name: life
+        type: string
+        description: "SQL for the state (row life)."

@@ -292,3 +292,16 @@ macros:
       - name: size
         type: integer
         description: "The size."
+  - name: with_large_value
+    docs: {show: false}
+    description: "Like with_value, for a result that is too large to copy."
+    arguments:
+      - name: name
+        type: string
+        description: "The name of the value."
+      - name: value
+        type: string
+        description: "SQL for the value."
+      - name: result
+        type: string
+        description: "SQL that uses the name."

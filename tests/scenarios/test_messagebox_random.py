@@ -93,6 +93,11 @@ BUSY_CONVOY = Run(
         *(act(("begin", "break", "resume", "dehydrate", "ready")[n % 5], 2 + n / 2, instance="m0/c") for n in range(102)),
     ),
 )  # fmt: skip
+# A convoy whose references and answers fill more than one row of the fold's result. The last outcome is rejected.
+LONG_CONVOY = Run(
+    60, ALONE_AND_CONVOY[1:], tuple(m(f"m{n}", 1, o="A") for n in range(1003)),
+    (*(told("delivered", 2, f"m{n}", "c") for n in range(1001)), told("delivered", 3, "m0", "c")),
+)  # fmt: skip
 
 
 def case_of(example: str) -> str:
@@ -106,7 +111,7 @@ def test_worked_examples(project: Project) -> None:
         (MANY_KINDS,),
         TOLD_TWICE,
         REUSED_IDS,
-        (BUSY_CONVOY, replace(BUSY_CONVOY, clock=61, messages=(), reports=())),
+        *((run, replace(run, clock=61, messages=(), reports=())) for run in (BUSY_CONVOY, LONG_CONVOY)),
     ]
     runs = together(
         united([at_common_clocks(in_two_runs(runs)) for runs in examples], first=EXAMPLES_FROM),

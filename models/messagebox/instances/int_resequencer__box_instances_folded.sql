@@ -2,7 +2,7 @@
 
 {#-
     Runs the instance state machine (macro life_after) for convoys, instances that wait for values, and all other instances that have an
-    event. One row per component.
+    event. One row per component, and more for a long one.
 
     Each step of the machine reads all open references. Most events of a convoy need no step, because they change nothing for other
     messages: further messages, `delivered` outcomes and reports of progress. These routine events are applied together, after the
@@ -82,6 +82,7 @@ numbered as (
 
     select
         *,
+        row_number() over (partition by component order by event) as nth,
         count_if(routine is null) over (partition by component order by event rows between unbounded preceding and current row) as turn
     from routines
 
@@ -106,8 +107,9 @@ turns as (
             )
         end) as deliveries,
         sort_array(collect_list(case
-            when routine = 'progress'
-                then struct(event.at, event.what, event.instance, event.process_id, event.said_by, event.input_intake, event.input_place)
+            when routine = 'progress' then struct(
+                nth, event.at.us, event.what, event.instance, event.process_id, event.said_by, event.input_intake, event.input_place
+            )
         end)) as progress
     from numbered
     group by component, turn
@@ -131,20 +133,27 @@ begun as (
 
 ),
 
+{% set followed = with_large_value(
+    'stepped', with_value('event', 'turn.event', life_after()), life_with_followers('stepped', 'turn.event', 'turn.followers')
+) -%}
+{%- set delivered = with_large_value('followed', followed, life_with_deliveries('followed', 'turn.deliveries')) -%}
+{%- set progressed = with_large_value('delivered', delivered, life_with_progress('delivered', 'turn.progress')) -%}
+
 final as (
 
+    -- The outer `aggregate` only names the result, as with_large_value does.
     -- sqlfluff misjudges the indentation around call blocks.
     -- noqa: disable=LT02
     select
         component,
-        {% call fold_in_parts('turns', 'before', box_types().life, finished) %}
-            (state, turn) -> transform(transform(transform(transform(
-                array(turn.event), event -> {{ life_after() }}),
-                stepped -> {{ life_with_followers('stepped', 'turn.event', 'turn.followers') }}),
-                followed -> {{ life_with_deliveries('followed', 'turn.deliveries') }}),
-                delivered -> {{ life_with_progress('delivered', 'turn.progress') }}
-            )[0]
-        {% endcall %} as life
+        explode(aggregate(
+            array(),
+            {% call fold_in_parts('turns', 'before', box_types().life, finished) %}
+                (state, turn) -> {{ progressed }}
+            {% endcall %},
+            (whole, unused) -> whole,
+            whole -> {{ life_in_rows('whole') }}
+        )) as life
     from begun
     -- noqa: enable=LT02
 
