@@ -145,3 +145,18 @@ def test_a_rebuild_gives_outcomes_to_the_same_messages_if_ids_repeat(seen):
     assert seen.released() == [(2, 2), (3, 6), (4, 8)]
     assert seen.released("a") == [(1, 1), (2, 9)]
     assert seen.released("b") == [(1, 2), (2, 3)]
+
+
+@Scenario(
+    {"r": ACKNOWLEDGED},
+    [
+        message(1, 1, "a", message_id="x"),
+        message(1, 1, "b", message_id="x"), message(2, 1, "b", message_id="x"), message(3, 1, "b"),
+    ],
+    [
+        outcome("x", "delivered", 100, sequence_id="a", ruleset="r"),
+        outcome("x", "delivered", 100.001, sequence_id="b", ruleset="r"),
+    ],
+)  # fmt: skip
+def test_a_delivery_in_another_sequence_does_not_use_up_an_id(seen):
+    assert seen.released("b") == [(1, 1), (2, 100.001)]

@@ -74,8 +74,8 @@ candidates as (
 
 named as (
 
-    -- Adds the messages with its id that had arrived by then, the sequence that it names, and how often that id was delivered before. A
-    -- message that arrives exactly at the time of the outcome counts, unless only a later run read it.
+    -- Adds the messages with its id that had arrived by then, and the sequence that it names.
+    -- A message that arrives exactly at the time of the outcome counts, unless only a later run read it.
     select
         reported.*,
         filter(
@@ -85,14 +85,9 @@ named as (
                 or (one.arrival_moment.us = reported.at_us and coalesce(one.arrival_moment.ingest < reported.late_from_ingest, true))
             )
         ) as messages,
-        case when reported.order_group is not null then xxhash64(reported.order_group, reported.sequence_id) end as named_key,
-        count(case when reported.record.outcome = 'delivered' then 1 end) over of_message as delivered_before
+        case when reported.order_group is not null then xxhash64(reported.order_group, reported.sequence_id) end as named_key
     from reported
     left join candidates on reported.kind = 'delivery' and reported.fault is null and reported.record.message_id = candidates.message_id
-    window of_message as (
-        partition by reported.record.message_id, coalesce(reported.named_group, candidates.messages[0].order_group)
-        order by reported.moment asc rows between unbounded preceding and 1 preceding
-    )
 
 ),
 
@@ -133,23 +128,40 @@ narrowed as (
 ),
 
 {% endif %}
+placed as (
+
+    -- An outcome is for the named sequence, or else for the one where its id arrived last.
+    select
+        *,
+        coalesce(named_key, array_max(transform(messages, one -> struct(one.arrival_moment, one.sequence_hash))).sequence_hash) as meant_key
+    from {{ 'narrowed' if is_rebuild else 'named' }}
+
+),
+
+counted as (
+
+    select
+        *,
+        count(case when record.outcome = 'delivered' then 1 end) over of_message as delivered_before
+    from placed
+    window of_message as (partition by record.message_id, meant_key order by moment asc rows between unbounded preceding and 1 preceding)
+
+),
+
 found as (
 
-    -- Picks the message from the named sequence, or else from the one where this id arrived last. The first undelivered one wins.
+    -- The first undelivered message of that sequence wins.
     select
-        * except (messages),
+        * except (messages, meant_key),
         case
             when size(messages) = 1
-                then case when coalesce(messages[0].sequence_hash = named_key, true) then messages[0] end
+                then case when messages[0].sequence_hash = meant_key then messages[0] end
             when size(messages) > 1 then element_at(transform(
-                array(array_sort(filter(
-                    messages, one -> one.sequence_hash = coalesce(named_key, array_max(transform(
-                        messages, other -> struct(other.arrival_moment, other.sequence_hash)
-                    )).sequence_hash)
-                ))), found -> try_element_at(found, cast(greatest(least(delivered_before + 1, size(found)), 1) as int))
+                array(array_sort(filter(messages, one -> one.sequence_hash = meant_key))),
+                found -> try_element_at(found, cast(greatest(least(delivered_before + 1, size(found)), 1) as int))
             ), 1)
         end as message
-    from {{ 'narrowed' if is_rebuild else 'named' }}
+    from counted
 
 ),
 
