@@ -30,7 +30,7 @@ b, b+          10,000 new arrivals after a long history;   the same after a shor
 c              all arrivals in one sequence                the same in many sequences      2,000,000      2
 grow-span,     one sequence with span_to, previous or      a tenth as many messages        200,000        12
 grow-previous, restart, or one convoy with outcomes, or
-grow-restart,  with outcomes and actions
+grow-restart,  with actions
 grow-convoy,
 grow-actions
 grow-view      the processors' view after many sequences   after a tenth as many           200,000        12

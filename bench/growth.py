@@ -25,8 +25,8 @@ def growth(lake: Lake, row: str, count: int, rounds: int) -> Measure:
     lake.spark.sql("create database if not exists source")
     runs: dict[str, partial[float]] = {
         **{name: partial(_sequence, lake, options) for name, options in OPTIONS.items()},
-        "grow-convoy": partial(_convoy, lake, False),
-        "grow-actions": partial(_convoy, lake, True),
+        "grow-convoy": partial(_convoy, lake, "deliveries"),
+        "grow-actions": partial(_convoy, lake, "actions"),
         "grow-view": partial(_view, lake),
     }
     run = runs[row]
@@ -54,33 +54,28 @@ def _sequence(lake: Lake, options: dict[str, Any], size: int) -> float:
     return lake.elapsed()
 
 
-def _convoy(lake: Lake, has_actions: bool, size: int) -> float:
-    """Seconds for one convoy. All its messages are queued before the first is delivered.
-
-    With `has_actions`, the host also reports a change of state for each message.
-    """
-    table = f"source.convoy_of_{size}"
+def _convoy(lake: Lake, kind: str, size: int) -> float:
+    """Seconds for one convoy. All its messages are queued, and then each has an outcome or an action."""
+    table, path = f"source.convoy_of_{size}", str(lake.home / f"convoy_{kind}")
     lake.spark.sql(f"create table if not exists {table} using delta as {messages(0, size)}")
-    fields = {"deliveries": "message_id, 'delivered' as outcome"}
-    if has_actions:
+    settings: dict[str, Any] = {kind: {"format": "parquet", "path": path}}
+    columns = "message_id, 'delivered' as outcome"
+    if kind == "actions":
+        settings["message_identity"] = "message_id"
         instance = _uid("instance", f"{_uid('message', 'm0')}/{_uid('subscription', 'convoy')}")
-        fields["actions"] = (
+        columns = (
             "message_id as action_id, if(position % 2 = 0, 'begin', 'dehydrate') as action,"
             f" 'host' as process_id, '{instance}' as instance_uid"
         )
-    settings: dict[str, Any] = {"message_identity": "message_id"} if has_actions else {}
-    for kind, columns in fields.items():
-        path = str(lake.home / f"convoy_{kind}")
-        inputs = lake.spark.sql(f"select {columns}, arrived_at + interval 30 days as at from {table}")
-        inputs.write.mode("overwrite").parquet(path)
-        settings[kind] = {"format": "parquet", "path": path}
+    inputs = lake.spark.sql(f"select {columns}, arrived_at + interval 30 days as at from {table}")
+    inputs.write.mode("overwrite").parquet(path)
     lake.drop("grown")
     convoy = {"name": "convoy", "match": "all", "correlate": ["is_last"], "delivery": "acknowledged"}
     lake.run(table, "grown", "--select", f"+{BOX}", as_of=AS_OF, subscriptions=[convoy], **settings)
     box = lake.spark.table(f"grown.{BOX}")
     applied = box.where("(disposition = 'change' and queue = 'done') or disposition = 'applied'").count()
-    if applied != size * len(fields):
-        raise SystemExit(f"only {applied:,} of {size * len(fields):,} outcomes and actions are applied")
+    if applied != size:
+        raise SystemExit(f"only {applied:,} of {size:,} {kind} are applied")
     return lake.elapsed()
 
 
