@@ -156,7 +156,12 @@ def main() -> None:
     parser.add_argument(
         "--baseline", type=Path, default=ROOT, help="another checkout, for rows files-clean and first-run"
     )
-    parser.add_argument("--soak-runs", type=int, default=200)
+    parser.add_argument(
+        "--soak-runs",
+        type=int,
+        default=500,
+        help="runs of row soak; no data file is deleted in its first hour",
+    )
     parser.add_argument(
         "--java-options",
         action="append",

@@ -419,7 +419,11 @@ def _trivial_project(folder: Path, tables: int, views: int) -> Path:
 
 
 def soak(lake: Lake, runs: int) -> list[dict[str, Any]]:
-    """Many runs, a day apart, on endless sequences with lost messages. Returns seconds and files per run."""
+    """Many runs on endless sequences with lost messages. Returns seconds and files per run.
+
+    Delta keeps a replaced data file for an hour after the time in its log. So the number of files can only
+    level off in a soak that takes longer than that.
+    """
     landing = lake.home / "landing_soak"
     landing.mkdir()
     figures = []

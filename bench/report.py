@@ -58,13 +58,14 @@ def table(results: Results) -> str:
         )
     lines += [f"\n{m.name}: {m.note}" for m in results.measures if m.note]
     if results.soak:
-        third = max(len(results.soak) // 3, 1)
-        first, last = results.soak[:third], results.soak[-third:]
-        lines.append(
-            f"\nSoak of {len(results.soak)} runs, medians of the first and the last third:"
-            f" {statistics.median(r['seconds'] for r in first):.1f} s and {statistics.median(r['seconds'] for r in last):.1f} s a run,"
-            f" {statistics.median(r['files'] for r in first):.0f} and {statistics.median(r['files'] for r in last):.0f} files."
-        )
+        lines += ["", "| soak: runs | median seconds | median files |", "|---|---|---|"]
+        tenth = max(len(results.soak) // 10, 1)
+        for start in range(0, len(results.soak), tenth):
+            runs = results.soak[start : start + tenth]
+            seconds, files = (
+                statistics.median(run[figure] for run in runs) for figure in ("seconds", "files")
+            )
+            lines.append(f"| {runs[0]['run']}–{runs[-1]['run']} | {seconds:.1f} | {files:.0f} |")
     return "\n".join(lines) + "\n"
 
 
