@@ -275,8 +275,10 @@ class MessageBox:
             if is_rest and got:
                 break
             for one in enlisted:
+                if (one.definition.groups is None) != is_rest:
+                    continue
                 group = one.definition.matched_group(properties)
-                if (one.definition.groups is None) == is_rest and group is not None:
+                if group is not None:
                     problem = self._refer(message_id, one, group, at)
                     if problem is not None:
                         problems.append(problem)

@@ -34,6 +34,8 @@ class Predicate:
             return (found is not None) == bool(self.value)
         if found is None:
             return False
+        if self.operator == "eq" and isinstance(self.value, str) and not (self.type or self.ignore_case):
+            return found == self.value
         if self.operator in ("prefix", "suffix", "contains", "pattern"):
             return self._holds_of_text(found)
         if self.operator == "bits":
