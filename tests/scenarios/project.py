@@ -12,9 +12,10 @@ from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 from uuid import uuid4
 
+from dbt.adapters.factory import FACTORY
 from dbt.cli.main import dbtRunner, dbtRunnerResult
 from dbt.contracts.graph.manifest import Manifest
 from dbt.contracts.graph.nodes import SqlNode
@@ -22,7 +23,8 @@ from pyspark.errors import PySparkRuntimeError
 from pyspark.sql import Row, SparkSession
 from tests.remembering import without_debug_events
 from tests.reporting import count_runs
-from tests.scenarios.manifests import Edit, asked_by_parsing, edited, load, put_into_schema
+from tests.scenarios.manifests import Edit, edited, load, put_into_schema
+from tests.scenarios.shapes import Shapes, of_the_graph
 from tests.small_tables import tune_for_small_tables
 
 from resequencer.cli.follow import forget_compiled
@@ -62,6 +64,7 @@ class Project:
     manifest: Manifest | None = field(default=None, repr=False)
     quiet: bool = True
     callbacks: list[Callable[[Any], None]] = field(default_factory=list, repr=False)
+    _shapes: ClassVar[Shapes | None] = None
 
     @classmethod
     def in_folder(cls, folder: Path, **fields: Any) -> Project:
@@ -133,7 +136,16 @@ class Project:
             assert Project(self.schema, self.landing).invoke("run-operation", "validate_settings").success
 
     def _manifest_file(self, settings: dict[str, Any]) -> Path:
-        asked = f"{self.root} {asked_by_parsing(settings)}"
+        shape = of_the_graph(settings)
+        # Another project may have other vars and macros.
+        if shape and self.root == ROOT:
+            if Project._shapes is None:
+                default = Project(self.schema, self.landing)
+                parsed = default.invoke("parse")
+                assert parsed.success, parsed.exception
+                Project._shapes = Shapes(FACTORY.lookup_adapter("sparksession").config, default.manifest)
+            shape = Project._shapes.of(shape)
+        asked = f"{self.root} {json.dumps(shape, sort_keys=True, default=str)}"
         return Path(os.environ[PARSED_FOLDER]) / sha256(asked.encode()).hexdigest()
 
     def _parse(self, settings: dict[str, Any]) -> dbtRunnerResult:

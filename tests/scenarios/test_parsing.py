@@ -1,12 +1,13 @@
-"""Which settings change dbt's graph. Tests share a parsed project across all others (manifests.py)."""
+"""Which settings change dbt's graph. Tests share a parsed project across all others (shapes.py)."""
 
 from functools import cache
 from typing import Any
 
 import pytest
 from dbt.contracts.graph.manifest import Manifest
-from tests.scenarios.manifests import OF_A_RUN, load
+from tests.scenarios.manifests import load
 from tests.scenarios.project import Project
+from tests.scenarios.shapes import OF_A_RUN
 
 COMMON: dict[str, Any] = {
     "as_of": "newest", "columns": {"body": "upper(text)"}, "landing": {"format": "csv", "path": "elsewhere"}, "compile_from": 0,
@@ -19,6 +20,13 @@ OF_RULESETS = COMMON | {
 }  # fmt: skip
 OF_SUBSCRIPTIONS = COMMON | {
     "pipelines": [{"name": "all", "promote": ["x"]}], "publisher": {"user_name": "body"}, "max_references": 1,
+    "subscriptions": [{"name": "other", "match": {"x": "1"}}],
+}  # fmt: skip
+TABLE = {"arrivals_relation": "raw.events", "arrivals_cursor": "offset"}
+# Other rulesets with the same features.
+OF_A_TABLE = {
+    "arrivals_lookback": 5,
+    "rulesets": [{"name": "a", "heartbeat": "1s", "bake_time": "1s"}, {"name": "b", "outlink": "bypass"}],
 }  # fmt: skip
 
 
@@ -33,15 +41,26 @@ def graph(manifest: Manifest) -> dict[str, Any]:
     [
         ({"advice": True}, OF_RULESETS),
         ({"subscriptions": [{"name": "all", "match": "all"}]}, OF_SUBSCRIPTIONS),
+        (TABLE | {"ruleset_defaults": {"heartbeat": "10s"}}, OF_A_TABLE | {"ruleset_defaults": None}),
     ],
 )
 def test_settings_of_a_run_leave_the_graph_as_it_is(
     project: Project, shape: dict[str, Any], others: dict[str, Any]
 ) -> None:
-    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() >= OF_A_RUN
+    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() | OF_A_TABLE.keys() >= OF_A_RUN
+    assert project.saved_manifest(**shape) == project.saved_manifest(**shape | others)
     with_them = project._dbt(None, "parse", shape | others)
     assert with_them.success, with_them.exception
     assert graph(with_them.result) == graph(load(project.saved_manifest(**shape)))
+
+
+def test_an_ordered_subscription_has_a_graph_of_its_own(project):
+    subscription = {"name": "all", "match": "all"}
+    unordered, ordered = (
+        graph(load(project.saved_manifest(subscriptions=[one])))
+        for one in (subscription, subscription | {"ordered": {"key": "##n##"}})
+    )
+    assert unordered != ordered
 
 
 def features_in(manifest):
