@@ -137,8 +137,7 @@ class Project:
 
     def _manifest_file(self, settings: dict[str, Any]) -> Path:
         shape = of_the_graph(settings)
-        # Another project may have other vars and macros.
-        if shape and self.root == ROOT:
+        if shape:
             if Project._shapes is None:
                 default = Project(self.schema, self.landing)
                 parsed = default.invoke("parse")

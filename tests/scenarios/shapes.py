@@ -17,14 +17,14 @@ from dbt_common.exceptions import DbtRuntimeError
 OF_A_RUN = {
     "as_of", "columns", "policies", "landing", "compile_from", "max_undecodable",
     "max_skipped_ranges", "retain", "tidy_every", "producer", "advice_slice", "what_if_from", "what_if_to", "sequence_class",
-    "pipelines", "publisher", "max_references", "progress_after", "part_size", "arrivals_lookback",
+    "pipelines", "publisher", "max_references", "progress_after", "arrivals_lookback",
 }  # fmt: skip
 # These change the graph only through the features that they use.
 OF_FEATURES = {"rulesets", "ruleset_defaults", "failover"}
 # Apart from features, parsing asks only for the type and the format of these.
 CONTENTS = {
     "subscriptions", "throughput", "resend", "deliveries", "actions", "arrivals_relation", "arrivals_cursor",
-    "arrivals_cursor_by",
+    "arrivals_cursor_by", "forwarding",
 }  # fmt: skip
 
 

@@ -12,7 +12,7 @@ from tests.scenarios.shapes import OF_A_RUN
 COMMON: dict[str, Any] = {
     "as_of": "newest", "columns": {"body": "upper(text)"}, "landing": {"format": "csv", "path": "elsewhere"}, "compile_from": 0,
     "max_undecodable": 1, "max_skipped_ranges": 1,
-    "retain": "1d", "tidy_every": 2, "producer": "body", "progress_after": "1s", "part_size": 1,
+    "retain": "1d", "tidy_every": 2, "producer": "body", "progress_after": "1s",
 }  # fmt: skip
 OF_RULESETS = COMMON | {
     "rulesets": [{"name": "all", "bake_time": "1s", "start": 5, "step": 5}], "advice_slice": "1h",
@@ -20,7 +20,7 @@ OF_RULESETS = COMMON | {
 }  # fmt: skip
 OF_SUBSCRIPTIONS = COMMON | {
     "pipelines": [{"name": "all", "promote": ["x"]}], "publisher": {"user_name": "body"}, "max_references": 1,
-    "subscriptions": [{"name": "other", "match": {"x": "1"}}],
+    "subscriptions": [{"name": "other", "match": {"x": "1"}, "ordered": {"key": "##m##", "bake_time": "1s"}}],
 }  # fmt: skip
 TABLE = {"arrivals_relation": "raw.events", "arrivals_cursor": "offset"}
 # Other rulesets with the same features.
@@ -40,7 +40,7 @@ def graph(manifest: Manifest) -> dict[str, Any]:
     ("shape", "others"),
     [
         ({"advice": True}, OF_RULESETS),
-        ({"subscriptions": [{"name": "all", "match": "all"}]}, OF_SUBSCRIPTIONS),
+        ({"subscriptions": [{"name": "all", "match": "all", "ordered": {"key": "##n##"}}]}, OF_SUBSCRIPTIONS),
         (TABLE | {"ruleset_defaults": {"heartbeat": "10s"}}, OF_A_TABLE | {"ruleset_defaults": None}),
     ],
 )
