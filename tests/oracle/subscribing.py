@@ -34,6 +34,7 @@ class Predicate:
             return (found is not None) == bool(self.value)
         if found is None:
             return False
+        # Plain text needs no conversion. This shortcut makes large populations faster.
         if self.operator == "eq" and isinstance(self.value, str) and not (self.type or self.ignore_case):
             return found == self.value
         if self.operator in ("prefix", "suffix", "contains", "pattern"):

@@ -53,6 +53,7 @@ class Shapes:
         }
 
     def _features(self, settings: Mapping[str, Any]) -> dict[str, bool]:
+        # A run gets its settings as JSON in --vars, where a tuple becomes a list.
         variables = json.loads(
             json.dumps({f"resequencer__{name}": value for name, value in settings.items()})
         )
