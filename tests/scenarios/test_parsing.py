@@ -7,7 +7,7 @@ import pytest
 from dbt.contracts.graph.manifest import Manifest
 from tests.scenarios.manifests import load
 from tests.scenarios.project import Project
-from tests.scenarios.shapes import OF_A_RUN
+from tests.scenarios.shapes import OF_A_RUN, OF_FEATURES
 
 COMMON: dict[str, Any] = {
     "as_of": "newest", "columns": {"body": "upper(text)"}, "landing": {"format": "csv", "path": "elsewhere"}, "compile_from": 0,
@@ -23,9 +23,9 @@ OF_SUBSCRIPTIONS = COMMON | {
     "subscriptions": [{"name": "other", "match": {"x": "1"}, "ordered": {"key": "##m##", "bake_time": "1s"}}],
 }  # fmt: skip
 TABLE = {"arrivals_relation": "raw.events", "arrivals_cursor": "offset"}
-# Other rulesets with the same features.
+# Other rulesets with the same features. A failover uses those of session_size.
 OF_A_TABLE = {
-    "arrivals_lookback": 5,
+    "arrivals_lookback": 5, "failover": ["a"], "ruleset_defaults": None,
     "rulesets": [{"name": "a", "heartbeat": "1s", "bake_time": "1s"}, {"name": "b", "outlink": "bypass"}],
 }  # fmt: skip
 
@@ -41,13 +41,13 @@ def graph(manifest: Manifest) -> dict[str, Any]:
     [
         ({"advice": True}, OF_RULESETS),
         ({"subscriptions": [{"name": "all", "match": "all", "ordered": {"key": "##n##"}}]}, OF_SUBSCRIPTIONS),
-        (TABLE | {"ruleset_defaults": {"heartbeat": "10s"}}, OF_A_TABLE | {"ruleset_defaults": None}),
+        (TABLE | {"ruleset_defaults": {"heartbeat": "10s", "session_size": 5}}, OF_A_TABLE),
     ],
 )
 def test_settings_of_a_run_leave_the_graph_as_it_is(
     project: Project, shape: dict[str, Any], others: dict[str, Any]
 ) -> None:
-    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() | OF_A_TABLE.keys() >= OF_A_RUN
+    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() | OF_A_TABLE.keys() >= OF_A_RUN | OF_FEATURES
     assert project.saved_manifest(**shape) == project.saved_manifest(**shape | others)
     with_them = project._dbt(None, "parse", shape | others)
     assert with_them.success, with_them.exception
