@@ -84,6 +84,8 @@ def check_kills(
     """After each run a lake whose runs were killed has what the box has."""
     project = box.project
     victim = ProcessProject.in_lake(folder / "victim", project.landing)
+    # A run that is killed late has committed its earlier phases, and the next run does not repeat them.
+    kills = sorted(kills, key=lambda one: list(BEGINNINGS).index(one[1]))
     for number, run in enumerate(runs):
         box.land(run)
         box.subscribe(run)
