@@ -15,11 +15,14 @@ class Clock:
 
     def __init__(self, spark: SparkSession) -> None:
         self._spark = spark
-        self.read_us = 0
+        # The last reading, and the local monotonic times of its request and its answer. They change together,
+        # because the thread that renews leases reads them.
+        self._reading = (0, 0.0, 0.0)
+
+    @property
+    def read_us(self) -> int:
         """The last reading, in microseconds since 1970."""
-        self.asked_at = 0.0
-        """The local monotonic time at which the last reading was requested."""
-        self._answered_at = 0.0
+        return self._reading[0]
 
     def read(self) -> int:
         """Query the clock, and return microseconds since 1970."""
@@ -27,7 +30,7 @@ class Clock:
         # time.
         asked_at = time.monotonic()
         ((now_us,),) = self._spark.sql("select unix_micros(current_timestamp())").collect()
-        self.read_us, self.asked_at, self._answered_at = now_us, asked_at, time.monotonic()
+        self._reading = now_us, asked_at, time.monotonic()
         return self.read_us
 
     def estimate(self) -> tuple[int, float]:
@@ -35,8 +38,9 @@ class Clock:
 
         Also return the earliest local time at which the database's clock could have shown that value.
         """
-        passed = time.monotonic() - self._answered_at
-        return self.read_us + int(passed * 1_000_000), self.asked_at + passed
+        read_us, asked_at, answered_at = self._reading
+        passed = time.monotonic() - answered_at
+        return read_us + int(passed * 1_000_000), asked_at + passed
 
     def now(self) -> datetime:
         """The estimated time (UTC)."""

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from threading import Event
 
 from pyspark.sql import Column, DataFrame
 from pyspark.sql import functions as sf
@@ -64,6 +67,27 @@ class HeldLeases:
         # Count from when the clock was read, not from the commit.
         self._renew_at = since + self.renewal_interval
         self._ends_at = since + self.seconds
+
+    @contextmanager
+    def kept_alive(self, renew: Callable[[], object]) -> Iterator[None]:
+        """Call `renew` in a thread whenever a renewal is due, until the block ends.
+
+        A query on a busy Spark can take longer than a lease. The block must not change the leases, and
+        `tokens` may be replaced while it runs.
+        """
+        done = Event()
+
+        def keep() -> None:
+            while self.tokens and not self.has_ended and not done.wait(self.seconds_to_renewal):
+                renew()
+
+        with ThreadPoolExecutor(1, "resequencer-leases") as pool:
+            try:
+                renewals = pool.submit(keep)
+                yield
+            finally:
+                done.set()
+        renewals.result()
 
     def living(self, sessions: Collection[Session]) -> dict[Session, int]:
         """Look up which of these sessions are still held, and return their tokens."""

@@ -41,7 +41,8 @@ _CHANGE = """
     on leases.ruleset = changes.ruleset and leases.sequence_id = changes.sequence_id
     when matched
         and leases.token = changes.known_token
-        and (leases.expires_at > timestamp_micros({now})) = (changes.token = changes.known_token)
+        and (leases.expires_at > timestamp_micros(coalesce(changes.free_since_us, {now})))
+            = (changes.token = changes.known_token)
     then update set
         processor = changes.processor,
         token = changes.token,
@@ -59,7 +60,7 @@ _CHANGE = """
 
 _CHANGE_TYPES = (
     "ruleset string, sequence_id string, known_token bigint, token bigint, expires_us bigint,"
-    " processor string"
+    " free_since_us bigint, processor string"
 )
 
 
@@ -97,6 +98,8 @@ class Change:
     token: int
     """Unchanged for an existing lease, higher for a new one."""
     expires_us: int
+    free_since_us: int | None = None
+    """When the search found the session free. If a lease has lasted beyond that, the search is outdated."""
 
     @property
     def session(self) -> Session:

@@ -29,21 +29,9 @@ def work(
         ProcessorError: the consumer exited or gave an invalid answer, or with `once` leases expire too soon.
     """
     while not stop.is_set():
-        try:
-            processor.lease(sessions, seconds)
-        except LeaseLostError as lost:
-            say(lost)
-            continue
-        if processor.has_ended:
-            ended = (
-                f"Leases of {seconds:g} s expired before any message was delivered. Use longer leases "
-                "(--seconds)."
-            )
-            if once:
-                raise ProcessorError(ended)
-            say(ended)
         has_handed_on = False
         try:
+            leased = processor.lease(sessions, seconds)
             for message in processor.hand_on():
                 has_handed_on = True
                 begun_at = processor.now()
@@ -58,10 +46,19 @@ def work(
         except LeaseLostError as lost:
             say(lost)
             continue
-        if not has_handed_on:
+        if has_handed_on:
+            continue
+        if processor.has_ended or processor.sessions != leased:
+            ended = (
+                f"Leases of {seconds:g} s expired before any message was delivered. Use longer leases "
+                "(--seconds)."
+            )
             if once:
-                return
-            stop.wait(poll)
+                raise ProcessorError(ended)
+            say(ended)
+        if once:
+            return
+        stop.wait(poll)
 
 
 def _answer(processor: Processor, consumer: Consumer) -> Answer:

@@ -35,7 +35,7 @@ _PLANS = 12
 class Processor:
     """Delivers released messages alongside other processors, and gives its leases back on exit.
 
-    It is not thread-safe.
+    It renews its leases while it searches for work or reads messages. It is not thread-safe.
     """
 
     def __init__(
@@ -108,15 +108,21 @@ class Processor:
         if sessions < 1 or seconds <= 0:
             raise ProcessorError(f"sessions is {sessions} and seconds is {seconds}: both must be above zero.")
         self.flush()
-        is_young = seconds == self._held.seconds and self.seconds_to_renewal > 0
+        is_same_length = seconds == self._held.seconds
         self._held.seconds = seconds
         for _ in range(_PLANS):
-            now_us = self._backlog.refresh()
-            found, free = self._backlog.waiting_sessions(now_us, sessions)
+            before = self.sessions
+            with self._held.kept_alive(self.renew):
+                searched_us = self._backlog.refresh()
+                found, free = self._backlog.waiting_sessions(searched_us, sessions)
+            if self.sessions != before:
+                # The search may have missed the sessions that were lost meanwhile.
+                continue
             ours = set(found[:sessions])
             taken = dict(islice(free.items(), max(sessions - len(ours), 0)))
-            if is_young and not taken and ours == self.sessions:
+            if is_same_length and self.seconds_to_renewal > 0 and not taken and ours == self.sessions:
                 return self.sessions
+            now_us, since = self._clock.estimate()
             changes = {
                 session: Change(
                     *session,
@@ -129,11 +135,13 @@ class Processor:
             for session, last in taken.items():
                 # The token grows even if the last lease was deleted. The expired lease may be ours.
                 token = now_us if last["token"] is None else max(last["token"] + 1, now_us)
-                changes[session] = Change(*session, last["token"], token, self._held.expiry(now_us))
+                changes[session] = Change(
+                    *session, last["token"], token, self._held.expiry(now_us), searched_us
+                )
                 if last["in_doubt_up_to"] is not None:
                     self._attempts.inherit(session, last["in_doubt_up_to"])
-            self._change(list(changes.values()), now_us, self._clock.asked_at)
-            if self._held.tokens or not taken:
+            self._change(list(changes.values()), now_us, since)
+            if self._held.tokens or not (ours or taken):
                 break
         return self.sessions
 
@@ -165,9 +173,12 @@ class Processor:
 
         Raises:
             LeaseLostError: some reported outcomes came too late.
+            ProcessorError: lease updates keep conflicting.
         """
         self.flush()
-        messages = self._reader.deliverable(limit)
+        with self._held.kept_alive(self.renew):
+            messages = self._reader.deliverable(limit)
+        messages = [message for message in messages if self.holds(message)]
         self._attempts.begin(messages)
         return messages
 
@@ -185,9 +196,11 @@ class Processor:
 
         Raises:
             LeaseLostError: some reported outcomes came too late.
+            ProcessorError: lease updates keep conflicting.
         """
         self.flush()
-        lines = self._reader.lines(limit)
+        with self._held.kept_alive(self.renew):
+            lines = self._reader.lines(limit)
         until = time.monotonic() + self._held.renewal_interval
         found = True
         while found:

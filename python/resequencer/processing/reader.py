@@ -42,9 +42,10 @@ class MessageReader:
 
     def lines(self, limit: int) -> dict[LineKey, Line[Message]]:
         """Read the lines from their beginning, with the contents of this processor's messages."""
-        if not self._held.tokens:
+        sessions = len(self._held.tokens)
+        if not sessions:
             return {}
-        length = max(limit // len(self._held.tokens), 1)
+        length = max(limit // sessions, 1)
         rows, own = self._with_contents(lambda: self._backlog.beginnings(length))
         messages = {attempt_key(message): message for message in own}
         places: dict[LineKey, list[Place[Message]]] = {}

@@ -1,0 +1,111 @@
+"""A processor on a slow Spark keeps its leases, or says that it has lost them. These tests need no dbt run."""
+
+from contextlib import contextmanager
+from datetime import timedelta
+from threading import Event
+from unittest.mock import Mock, patch
+
+import pytest
+from pyspark.sql import SparkSession
+from tests.scenarios.project import Project
+from tests.scenarios.test_processors import HOUR, INVENTED, age, wait_until
+
+from resequencer.processing import holding
+from resequencer.processing.backlog import Backlog
+from resequencer.processing.clock import time_of
+from resequencer.processing.contents import Contents
+from resequencer.processing.deliveries import Folder
+from resequencer.processing.errors import ProcessorError
+from resequencer.processing.loop import work
+from resequencer.processing.processor import Processor
+
+SEARCH, READ = (Backlog, "waiting_sessions"), (Contents, "read")
+
+
+@pytest.fixture(scope="module")
+def project(lake, tmp_path_factory):
+    project = Project.in_folder(tmp_path_factory.mktemp("slow"))
+    project.query("create schema {s}")
+    for statement in INVENTED.format(s=project.schema, sessions=1, messages=1).split(";"):
+        project.query(statement)
+    return project
+
+
+@pytest.fixture
+def processor(project, tmp_path):
+    with Processor(SparkSession.active(), Folder(tmp_path), schema=project.schema) as processor:
+        yield processor
+
+
+@pytest.fixture
+def renewals_every_two_seconds(monkeypatch):
+    monkeypatch.setattr(holding, "_RENEWALS", HOUR // 2)
+
+
+@contextmanager
+def delayed(step, event):
+    """The step's first result comes only after `event` has run."""
+    events, original = [event], getattr(*step)
+
+    def slow(*arguments):
+        result = original(*arguments)
+        if events:
+            events.pop()()
+        return result
+
+    with patch.object(*step, slow):
+        yield
+    assert not events
+
+
+def expiry(project):
+    return time_of(project.query("select unix_micros(expires_at) from {s}.resequencer__leases")[0][0])
+
+
+def test_a_lease_counts_from_the_end_of_the_search(project, processor):
+    ends = []
+    with delayed(SEARCH, lambda: ends.append(processor.now())):
+        processor.lease(1, HOUR)
+    assert expiry(project) >= ends[0] + timedelta(seconds=HOUR)
+
+
+@pytest.mark.usefixtures("renewals_every_two_seconds")
+def test_leases_are_renewed_during_a_slow_search_or_read(project, processor):
+    def renewal():
+        before = expiry(project)
+        wait_until(lambda: expiry(project) > before, 120)
+
+    leased = processor.lease(1, HOUR)
+    with delayed(SEARCH, renewal):
+        assert processor.lease(1, HOUR) == leased
+    for read in processor.messages, processor.hand_on:
+        with delayed(READ, renewal):
+            assert [one.message_id for one in read()] == ["s0-0"]
+
+
+def test_a_lease_that_expires_during_the_search_is_taken_again(project, processor):
+    leased = processor.lease(1, HOUR)
+    with delayed(SEARCH, lambda: age(project, "s0", "2 hours")):
+        assert processor.lease(1, 2 * HOUR) == leased
+
+
+def test_a_session_that_was_used_during_the_search_is_looked_up_again(project, processor):
+    """Its holder's renewal committed late, and that lease has ended without an outcome."""
+    processor.lease(1, HOUR)
+    processor.release()
+    project.query("update {s}.resequencer__leases set renewed_at = expires_at")
+    used = "update {s}.resequencer__leases set expires_at = current_timestamp()"
+    with delayed(SEARCH, lambda: project.query(used)):
+        processor.lease(1, HOUR)
+    assert [one.redelivered for one in processor.messages()] == [True]
+
+
+def test_once_fails_if_the_leases_expire_during_the_read(project, processor):
+    def loss():
+        age(project, "s0", "2 hours")
+        assert processor.renew()
+
+    consumer = Mock()
+    with delayed(READ, loss), pytest.raises(ProcessorError, match="expired before any message was delivered"):
+        work(processor, consumer, Event(), sessions=1, seconds=HOUR, poll=0, once=True)
+    consumer.hand.assert_not_called()
