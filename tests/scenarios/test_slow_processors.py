@@ -1,5 +1,6 @@
 """A processor on a slow Spark keeps its leases, or says that it has lost them. These tests need no dbt run."""
 
+import time
 from contextlib import contextmanager
 from datetime import timedelta
 from threading import Event
@@ -12,7 +13,7 @@ from tests.scenarios.test_processors import HOUR, INVENTED, age, wait_until
 
 from resequencer.processing import holding
 from resequencer.processing.backlog import Backlog
-from resequencer.processing.clock import time_of
+from resequencer.processing.clock import Clock, time_of
 from resequencer.processing.contents import Contents
 from resequencer.processing.deliveries import Folder
 from resequencer.processing.errors import ProcessorError
@@ -100,10 +101,31 @@ def test_a_session_that_was_used_during_the_search_is_looked_up_again(project, p
     assert [one.redelivered for one in processor.messages()] == [True]
 
 
-def test_once_fails_if_the_leases_expire_during_the_read(project, processor):
+def test_a_lease_whose_renewal_commits_late_is_kept(project, processor):
+    leased = processor.lease(1, HOUR)
+    age(project, "s0", "2 hours")
+    with delayed(SEARCH, lambda: age(project, "s0", "-2 hours")):
+        assert processor.lease(1, HOUR) == leased
+    # The stored lease ends after the read has begun.
+    ended = "update {s}.resequencer__leases set expires_at = current_timestamp()"
+    with delayed((Folder, "reported"), lambda: project.query(ended)):
+        assert [one.message_id for one in processor.hand_on()] == ["s0-0"]
+
+
+def test_the_clock_is_read_without_a_job(project):
+    spark = SparkSession.active()
+    spark.sparkContext.setLocalProperty("spark.jobGroup.id", "clock")
+    try:
+        assert Clock(spark).read() > 0
+    finally:
+        spark.sparkContext.setLocalProperty("spark.jobGroup.id", None)
+    spark._jsc.sc().listenerBus().waitUntilEmpty()
+    assert spark.sparkContext.statusTracker().getJobIdsForGroup("clock") == []
+
+
+def test_once_fails_if_the_leases_expire_during_the_read(processor, monkeypatch):
     def loss():
-        age(project, "s0", "2 hours")
-        assert processor.renew()
+        monkeypatch.setattr(holding, "time", Mock(monotonic=lambda: time.monotonic() + HOUR))
 
     consumer = Mock()
     with delayed(READ, loss), pytest.raises(ProcessorError, match="expired before any message was delivered"):

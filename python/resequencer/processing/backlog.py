@@ -72,9 +72,10 @@ class Backlog:
 
     def deliverable(self, limit: int) -> DataFrame:
         """The first `limit` messages of the held sessions that can be delivered now."""
+        leased = self._held.rows(self._clock.estimate()[0])
         return (
             self._asked(NEXT)
-            .join(self._held.rows(), ["ruleset", "sequence_id"])
+            .join(leased, ["ruleset", "sequence_id"])
             .orderBy("ruleset", "sequence_id", "release_position")
             .limit(limit)
         )
@@ -84,7 +85,7 @@ class Backlog:
 
         Other processors' places have no token.
         """
-        leased = self._held.rows()
+        leased = self._held.rows(self._clock.estimate()[0])
         lines = self._asked(
             LINE + "select * from judged where outcome is null or (outcome = 'failed' and failure_stops)"
         )

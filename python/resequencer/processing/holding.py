@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Collection, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from threading import Event
+from threading import Event, Lock
 
 from pyspark.sql import Column, DataFrame
 from pyspark.sql import functions as sf
@@ -15,7 +15,7 @@ from resequencer.processing.leases import Change, Leases, Session
 from resequencer.processing.messages import Message
 
 _RENEWALS = 3
-"""Renewals per lease duration. Two of them may fail or be late."""
+"""Renewals per lease duration. A renewal may be late by the rest of the lease."""
 
 
 class HeldLeases:
@@ -28,6 +28,8 @@ class HeldLeases:
         self.seconds = 0.0
         """How long a lease lasts unless it is renewed."""
         self._renew_at = self._ends_at = 0.0
+        # After Ctrl-C a renewal may still be committing. It must not revive the leases that are given back.
+        self._changing = Lock()
 
     @property
     def renewal_interval(self) -> float:
@@ -63,10 +65,13 @@ class HeldLeases:
         Raises:
             ProcessorError: lease updates keep conflicting.
         """
-        self.tokens = self._leases.change(changes, now_us)
-        # Count from when the clock was read, not from the commit.
-        self._renew_at = since + self.renewal_interval
-        self._ends_at = since + self.seconds
+        with self._changing:
+            # After a slow reading of the clock, `since` lags so far that a renewal would always be due.
+            earliest = time.monotonic() + self.renewal_interval / 2
+            self.tokens = self._leases.change(changes, now_us)
+            # Count from when the clock was read, not from the commit.
+            self._renew_at = max(since + self.renewal_interval, earliest)
+            self._ends_at = since + self.seconds
 
     @contextmanager
     def kept_alive(self, renew: Callable[[], object]) -> Iterator[None]:
@@ -99,9 +104,10 @@ class HeldLeases:
         for session in sessions:
             self.tokens.pop(session, None)
 
-    def rows(self) -> DataFrame:
-        """The sessions and tokens of the held leases that have not expired."""
-        leased = self._leases.rows().where(self.is_ours() & (sf.col("expires_at") > sf.current_timestamp()))
+    def rows(self, now_us: int) -> DataFrame:
+        """The sessions and tokens of the held leases that have not expired at `now_us`."""
+        # By the later time at which the query runs, a lease would look expired while a late renewal commits.
+        leased = self._leases.rows().where(self.is_ours() & (sf.unix_micros("expires_at") > now_us))
         return leased.select("ruleset", "sequence_id", "token")
 
     def is_ours(self) -> Column:

@@ -29,7 +29,7 @@ from resequencer.processing.outcomes import Outcomes
 from resequencer.processing.reader import MessageReader
 
 _PLANS = 12
-"""The retry limit when other processors take all free sessions first."""
+"""The retry limit when leases change during the search, such as when others take the free sessions first."""
 
 
 class Processor:
@@ -118,6 +118,10 @@ class Processor:
             if self.sessions != before:
                 # The search may have missed the sessions that were lost meanwhile.
                 continue
+            # A lease looks expired to the search while a late renewal commits.
+            for session in self._held.living(free):
+                found.append(session)
+                del free[session]
             ours = set(found[:sessions])
             taken = dict(islice(free.items(), max(sessions - len(ours), 0)))
             if is_same_length and self.seconds_to_renewal > 0 and not taken and ours == self.sessions:
