@@ -111,8 +111,6 @@ def add_versions(folder: Path, count: int) -> None:
         table.update_incremental()
 
 
-# Long for its many commits and two runs of dbt: a minute, or minutes on a busy machine.
-@pytest.mark.long(part="servers")
 def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
     folder = tmp_path / "deliveries"
     folder.mkdir()
