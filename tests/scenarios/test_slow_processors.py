@@ -27,7 +27,7 @@ SEARCH, READ = (Backlog, "waiting_sessions"), (Contents, "read")
 def project(lake, tmp_path_factory):
     project = Project.in_folder(tmp_path_factory.mktemp("slow"))
     project.query("create schema {s}")
-    for statement in INVENTED.format(s=project.schema, sessions=1, messages=1).split(";"):
+    for statement in INVENTED.format(s=project.schema, sessions=1, messages=2).split(";"):
         project.query(statement)
     return project
 
@@ -123,11 +123,31 @@ def test_the_clock_is_read_without_a_job(project):
     assert spark.sparkContext.statusTracker().getJobIdsForGroup("clock") == []
 
 
+def test_a_processor_delivers_for_as_long_as_its_queries_took(project, processor, monkeypatch):
+    passed = []
+    monkeypatch.setattr("resequencer.processing.processor.time", Mock(monotonic=lambda: sum(passed)))
+    with delayed(SEARCH, lambda: passed.append(HOUR)):
+        processor.lease(1, HOUR)
+    messages, before = processor.hand_on(), expiry(project)
+    processor.report(next(messages), "delivered")
+    passed.append(HOUR / 2)
+    monkeypatch.setattr(holding, "time", Mock(monotonic=lambda: time.monotonic() + HOUR / 2))
+    assert [one.message_id for one in messages] == ["s0-1"]
+    assert expiry(project) > before
+
+
+def test_nothing_is_sent_after_a_stop_during_the_read(processor):
+    consumer, stop = Mock(), Event()
+    with delayed(READ, stop.set):
+        work(processor, consumer, stop, sessions=1, seconds=HOUR, poll=0, once=False)
+    consumer.hand.assert_not_called()
+
+
 def test_once_fails_if_the_leases_expire_during_the_read(processor, monkeypatch):
     def loss():
         monkeypatch.setattr(holding, "time", Mock(monotonic=lambda: time.monotonic() + HOUR))
 
     consumer = Mock()
-    with delayed(READ, loss), pytest.raises(ProcessorError, match="expired before any message was delivered"):
+    with delayed(READ, loss), pytest.raises(ProcessorError, match="expired before the next message was sent"):
         work(processor, consumer, Event(), sessions=1, seconds=HOUR, poll=0, once=True)
     consumer.hand.assert_not_called()

@@ -14,7 +14,7 @@ def _parser() -> Parser:
         "resequencer process",
         "Deliver released messages to a command. Each session is leased to one processor at a time.\n"
         "See docs/processors.md for the guarantees of a lease.",
-        "resequencer process --deliveries-path /lake/deliveries --once -- ./deliver",
+        "resequencer process --deliveries-path /lake/outcomes --once -- ./deliver",
     )
     outcomes = parser.add_mutually_exclusive_group(required=True)
     outcomes.add_argument("--deliveries-path", metavar="FOLDER", help="folder of resequencer__deliveries")

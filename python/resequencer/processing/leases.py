@@ -71,8 +71,7 @@ class LeaseLostError(ProcessorError):
         self.sessions = frozenset(sessions)
         super().__init__(
             f"The lease of {_sessions_text(self.sessions)} has expired or gone to another processor.\n"
-            "Its outcomes were not written, so the messages will be delivered again. Use longer leases, or "
-            "renew more often."
+            "Its outcomes were not written, so the messages will be delivered again. Use longer leases."
         )
 
 

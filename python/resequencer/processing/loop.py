@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import signal
 import sys
+from contextlib import suppress
 from threading import Event
 from types import FrameType
 
@@ -32,7 +34,9 @@ def work(
         has_handed_on = False
         try:
             leased = processor.lease(sessions, seconds)
-            for message in processor.hand_on():
+            if stop.is_set():
+                return
+            for message in processor.hand_on(stop=stop):
                 has_handed_on = True
                 begun_at = processor.now()
                 consumer.hand(message.as_json())
@@ -46,11 +50,11 @@ def work(
         except LeaseLostError as lost:
             say(lost)
             continue
-        if has_handed_on:
+        if has_handed_on or stop.is_set():
             continue
         if processor.has_ended or processor.sessions != leased:
             ended = (
-                f"Leases of {seconds:g} s expired before any message was delivered. Use longer leases "
+                f"Leases of {seconds:g} s expired before the next message was sent. Use longer leases "
                 "(--seconds)."
             )
             if once:
@@ -82,6 +86,9 @@ def stop_on_signals(stop: Event) -> None:
         if stop.is_set():
             raise KeyboardInterrupt
         stop.set()
+        # `print` fails in a signal handler that has interrupted another `print`. Ctrl-C may close a pipe.
+        with suppress(OSError):
+            os.write(2, b"The processor stops after the current message or query.\n")
 
     signal.signal(signal.SIGTERM, heed)
     signal.signal(signal.SIGINT, heed)

@@ -11,6 +11,7 @@ import time
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from itertools import islice
+from threading import Event
 from uuid import uuid4
 
 from pyspark.sql import SparkSession
@@ -35,7 +36,7 @@ _PLANS = 12
 class Processor:
     """Delivers released messages alongside other processors, and gives its leases back on exit.
 
-    It renews its leases while it searches for work or reads messages. It is not thread-safe.
+    It renews its leases while it searches or reads, and between messages. It is not thread-safe.
     """
 
     def __init__(
@@ -64,6 +65,7 @@ class Processor:
             self._backlog, Contents(spark, schema), self._held, self._attempts, self._clock
         )
         self._outcomes = Outcomes(spark, deliveries, self._held, self._clock, self.name)
+        self._search_seconds = 0.0
 
     def __enter__(self) -> Processor:
         """The processor itself."""
@@ -111,10 +113,11 @@ class Processor:
         is_same_length = seconds == self._held.seconds
         self._held.seconds = seconds
         for _ in range(_PLANS):
-            before = self.sessions
+            before, began = self.sessions, time.monotonic()
             with self._held.kept_alive(self.renew):
                 searched_us = self._backlog.refresh()
                 found, free = self._backlog.waiting_sessions(searched_us, sessions)
+            self._search_seconds = time.monotonic() - began
             if self.sessions != before:
                 # The search may have missed the sessions that were lost meanwhile.
                 continue
@@ -186,7 +189,7 @@ class Processor:
         self._attempts.begin(messages)
         return messages
 
-    def hand_on(self, limit: int = 1000) -> Iterator[Message]:
+    def hand_on(self, limit: int = 1000, *, stop: Event | None = None) -> Iterator[Message]:
         """Yield the deliverable messages of its sessions one at a time.
 
         A message is yielded as soon as the outcomes reported before it allow, without waiting for a run.
@@ -194,6 +197,7 @@ class Processor:
 
         Args:
             limit: the maximum number of messages to read over all sessions.
+            stop: no further message is yielded once this is set.
 
         Yields:
             The next message. Report its outcome before asking for another.
@@ -203,9 +207,12 @@ class Processor:
             ProcessorError: lease updates keep conflicting.
         """
         self.flush()
+        began = time.monotonic()
         with self._held.kept_alive(self.renew):
             lines = self._reader.lines(limit)
-        until = time.monotonic() + self._held.renewal_interval
+        # On a slow Spark, deliver for at least as long as the next search and read would take.
+        query_seconds = self._search_seconds + time.monotonic() - began
+        until = time.monotonic() + max(self._held.renewal_interval, query_seconds)
         found = True
         while found:
             found = False
@@ -216,10 +223,15 @@ class Processor:
                     continue
                 if time.monotonic() > until:
                     return
+                if self.seconds_to_renewal <= 0:
+                    self.renew()
+                    self.flush()
                 # With acknowledgements, write the previous outcome first. If this process is killed, no
                 # message is then redelivered after its successor.
                 if place.waits_for == "deliveries" and self._outcomes.has_line(key):
                     self.flush()
+                if stop is not None and stop.is_set():
+                    return
                 message, place.message = place.message, None
                 if message is not None and self.holds(message):
                     found = True
