@@ -122,13 +122,16 @@ class Broker:
 
     def delete(self, topic: str) -> None:
         self._admin.deleteTopics([topic]).all().get()
-        self._wait_for(topic, 0)
+        _wait_until(lambda: not self._has(topic))
+
+    def _has(self, topic: str) -> bool:
+        return self._admin.listTopics().names().get().contains(topic)
 
     def _wait_for(self, topic: str, partitions: int) -> None:
         """The broker learns of a change a moment after the controller has confirmed it."""
 
         def count() -> int:
-            if not self._admin.listTopics().names().get().contains(topic):
+            if not self._has(topic):
                 return 0
             described = self._admin.describeTopics([topic]).allTopicNames().get()
             return int(described[topic].partitions().size())
