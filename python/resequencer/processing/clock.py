@@ -27,7 +27,7 @@ class Clock:
     def read(self) -> int:
         """Query the clock, and return microseconds since 1970."""
         # Use a separate query. The clock is read when a query starts, so a slow query would return a stale
-        # time. With `values`, Spark answers without a job, which would wait for a free core.
+        # time. `from values` avoids a Spark job. A job would wait for a free core.
         asked_at = time.monotonic()
         ((now_us,),) = self._spark.sql("select unix_micros(current_timestamp()) from values (1)").collect()
         self._reading = now_us, asked_at, time.monotonic()

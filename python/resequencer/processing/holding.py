@@ -106,7 +106,7 @@ class HeldLeases:
 
     def rows(self, now_us: int) -> DataFrame:
         """The sessions and tokens of the held leases that have not expired at `now_us`."""
-        # By the later time at which the query runs, a lease would look expired while a late renewal commits.
+        # The query may run much later. current_timestamp() would then hide a lease that is being renewed.
         leased = self._leases.rows().where(self.is_ours() & (sf.unix_micros("expires_at") > now_us))
         return leased.select("ruleset", "sequence_id", "token")
 

@@ -45,8 +45,6 @@ def work(
                     processor.report(message, answer.outcome, answer.detail, begun_at=begun_at)
                 except LeaseLostError as lost:
                     say(lost)
-                if stop.is_set():
-                    break
         except LeaseLostError as lost:
             say(lost)
             continue
