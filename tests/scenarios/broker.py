@@ -125,7 +125,7 @@ class Broker:
         _wait_until(lambda: not self._has(topic))
 
     def _has(self, topic: str) -> bool:
-        return self._admin.listTopics().names().get().contains(topic)
+        return bool(self._admin.listTopics().names().get().contains(topic))
 
     def _wait_for(self, topic: str, partitions: int) -> None:
         """The broker learns of a change a moment after the controller has confirmed it."""
