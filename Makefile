@@ -178,5 +178,5 @@ bench: tools broker ## Run the benchmarks, which takes hours. ARGS="--only a d" 
 	$(BIN)/python -m bench $(value ARGS)
 
 clean: ## Remove generated files, except the environment (.venv) and the lake (.resequencer).
-	rm -rf target logs artifacts .pytest_cache .mypy_cache .ruff_cache .hypothesis spark-warehouse metastore_db derby.log
+	rm -rf target logs .pytest_cache .mypy_cache .ruff_cache .hypothesis
 	find python tests lint bench -name __pycache__ -type d -prune -exec rm -rf {} +

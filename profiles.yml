@@ -63,7 +63,7 @@ resequencer:
         spark.sql.analyzer.maxIterations: "1000"
         # dbt builds a table from a temporary view. Storing the view's plan saves resolving it twice.
         spark.sql.legacy.storeAnalyzedPlanForView: "true"
-        # The next run removes any files that a killed run leaves here.
+        # Each run works in a marked folder of its own in here. The next run removes that of a killed run.
         spark.local.dir: "{{ env_var('RESEQUENCER_HOME', '.resequencer') }}/scratch"
         spark.ui.enabled: "false"
         # The Spark UI is off, so keep few of its query plans and task records.

@@ -12,7 +12,6 @@
     {%- set folder = run_query('select url_decode(' ~ sql_text(file.path.rsplit('/', 1)[0].replace('+', '%2B')) ~ ')').rows[0][0] -%}
     {%- set types = [] -%}
     {%- for column, type in columns.items() -%}{%- do types.append(quoted_name(column) ~ ' ' ~ type) -%}{%- endfor -%}
-    {%- do run_query('drop table if exists ' ~ name) -%}
     {%- do run_query(
         'create table ' ~ name ~ ' (' ~ types | join(', ') ~ ") using parquet options (recursiveFileLookup 'true') location "
         ~ sql_text(folder)

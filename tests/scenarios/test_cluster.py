@@ -56,9 +56,10 @@ def test_a_cluster_gives_what_an_embedded_spark_gives_though_a_worker_is_killed(
             **settings,
         )
         # What several steps of the ledger read has been written, and they read it.
-        kept = tmp_path / "lake" / "scratch" / "checkpoints"
+        kept = tmp_path / "lake" / "scratch"
         wait_until(
-            lambda: any(kept.glob("*/rdd-*/part-*")) or run.poll() is not None, lambda: "nothing was written"
+            lambda: any(kept.glob("*/checkpoints/*/rdd-*/part-*")) or run.poll() is not None,
+            lambda: "nothing was written",
         )
         assert run.poll() is None, run.communicate()[0][-5000:]
         assert list((tmp_path / "cluster" / "work-0").glob("app-*/*")), (

@@ -21,19 +21,17 @@ _PROFILER = re.compile(r"FlightRecord|-javaagent|-agentlib|-agentpath")
 _VARIABLES = ("SPARK_SUBMIT_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
 
 
-def class_list(home: Path) -> Path:
+def class_list(scratch: Path) -> Path:
     """The file in which the Java of a lake lists its classes."""
-    return home / "classes.txt"
+    return scratch / "classes.txt"
 
 
-def with_java_options(parameters: Mapping[str, str], home: Path | None) -> dict[str, str]:
+def with_java_options(parameters: Mapping[str, str], scratch: Path | None) -> dict[str, str]:
     """The profile's parameters with these options. Java uses the last of two, so the profile's own win."""
-    if "spark.remote" in parameters:
-        return dict(parameters)
     of_profile = parameters.get(_JAVA_OPTIONS, "")
     options = [_TO_STDERR, _ON_LINUX if sys.platform == "linux" else ""]
     if not any(map(_PROFILER.search, (of_profile, *(os.environ.get(name, "") for name in _VARIABLES)))):
-        options.append(class_archive.java_option(class_list(home) if home and home.is_dir() else None))
+        options.append(class_archive.java_option(class_list(scratch) if scratch else None))
     options.append(of_profile)
     # A profile that was copied into another project names a logging file that does not exist there.
     named = _LOGGING.search(of_profile)

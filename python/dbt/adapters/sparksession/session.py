@@ -30,6 +30,7 @@ from pyspark.sql.conf import RuntimeConfig
 from dbt.adapters.sparksession.errors import lake_in_use, server_unreachable
 from dbt.adapters.sparksession.java_options import class_list, with_java_options
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
+from dbt.adapters.sparksession.scratch import CHECKPOINT_DIR, LOCAL_DIR, create_scratch
 from dbt.adapters.sparksession.steps import PLANNED, RESOLVED
 from resequencer import class_archive
 from resequencer.serving import running_server
@@ -46,7 +47,6 @@ _RETRIES = 5
 _JAVA_END_SECONDS = 20
 
 _PACKAGE = "resequencer"
-_CHECKPOINTS = "spark.checkpoint.dir"
 _SPREAD = re.compile(r"/\*\+ repartition\(")
 
 _starting = Lock()
@@ -79,7 +79,8 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
         if SERVED in parameters:
             # The server has all other settings.
             parameters = {"spark.remote": parameters["spark.remote"]}
-        _clear_scratch(parameters)
+        if "spark.remote" not in parameters and SparkContext._active_spark_context is None:
+            parameters = _prepare_java(parameters)
         if has_workers_here(parameters):
             # Spark's workers would use the first python3 on the PATH, which lacks this Python's packages.
             python = os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
@@ -88,7 +89,7 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
         # dbt-spark asks for Hive before each statement. A server has its own catalog and refuses.
         warnings.filterwarnings("ignore", "Failed to set spark.sql.catalogImplementation")
         builder = SparkSession.builder.enableHiveSupport()
-        for name, value in with_java_options(parameters, lake_home(parameters)).items():
+        for name, value in parameters.items():
             builder = builder.config(name, value)
         # py4j raises every error that it logs with a stack trace. It uses its own logger and the root logger.
         logging.getLogger("py4j").propagate = False
@@ -102,9 +103,6 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
                 _retry_for_seconds_only(session)
                 atexit.register(_leave_server, session, remote)
             else:
-                if home := lake_home(parameters):
-                    # Exit functions run in reverse order, so Java has ended by then.
-                    atexit.register(class_archive.keep_class_list, class_list(home))
                 atexit.register(_end_java)
                 if current_thread() is main_thread():
                     # pyspark's handler would call Java in the middle of a call from the main thread.
@@ -224,7 +222,7 @@ def _kept(frame: DataFrame) -> DataFrame:
     The checkpoint is eager. Otherwise each task that reads it would be sent the plans of all earlier steps.
     It is on disk, because millions of rows on Java's heap make every garbage collection slow.
     """
-    if isinstance(frame, ClassicDataFrame) and frame.sparkSession.conf.get(_CHECKPOINTS, None):
+    if isinstance(frame, ClassicDataFrame) and frame.sparkSession.conf.get(CHECKPOINT_DIR, None):
         return frame.checkpoint(eager=True)
     return frame.localCheckpoint(eager=True, storageLevel=StorageLevel.DISK_ONLY)
 
@@ -364,10 +362,14 @@ def _check_can_start(parameters: Mapping[str, str]) -> None:
             raise lake_in_use()
 
 
-def _clear_scratch(parameters: Mapping[str, str]) -> None:
-    """Removes the files that killed runs left in the lake's own scratch folder, beside its metastore."""
-    scratch = Path(parameters.get("spark.local.dir", "/")).absolute()
-    is_ours = scratch.parent == lake_home(parameters)
-    if is_ours and "spark.remote" not in parameters and SparkContext._active_spark_context is None:
-        claim(scratch.parent / "lake.lock")
-        shutil.rmtree(scratch, ignore_errors=True)
+def _prepare_java(parameters: Mapping[str, str]) -> dict[str, str]:
+    """Claims the lake for a Java that is about to start, and returns that Java's settings."""
+    home = lake_home(parameters)
+    if home and LOCAL_DIR in parameters:
+        claim(home / "lake.lock")
+    scratch = create_scratch(parameters, home)
+    folder = Path(scratch[LOCAL_DIR]) if scratch else None
+    if folder:
+        # Exit functions run in reverse order, so Java has ended by then.
+        atexit.register(class_archive.keep_class_list, class_list(folder))
+    return with_java_options({**parameters, **scratch}, folder)

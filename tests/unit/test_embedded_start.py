@@ -1,0 +1,71 @@
+"""What the adapter does before it starts Java. Spark and every deletion are mocked."""
+
+import os
+from pathlib import Path
+from unittest.mock import MagicMock, patch
+
+import pytest
+
+from dbt.adapters.sparksession import session
+
+
+class NotStartedError(Exception):
+    pass
+
+
+@pytest.fixture(autouse=True)
+def deleted(monkeypatch):
+    paths = []
+    monkeypatch.setattr("shutil.rmtree", lambda path, **_: paths.append(Path(path)))
+    return paths
+
+
+@pytest.fixture
+def at_exit(monkeypatch):
+    """Clearing this list frees the locks, as a kill does."""
+    calls = []
+    monkeypatch.setattr("atexit.register", lambda *call: calls.append(call))
+    return calls
+
+
+@pytest.fixture
+def start(monkeypatch, tmp_path, at_exit):
+    """Returns the settings with which Spark would start."""
+    spark = MagicMock()
+    builder = spark.builder.enableHiveSupport.return_value
+    builder.config.return_value = builder
+    builder.getOrCreate.side_effect = NotStartedError
+    monkeypatch.setattr(session, "SparkSession", spark)
+    monkeypatch.setattr(session, "claim", lambda _: None)
+    monkeypatch.setattr(session.SparkContext, "_active_spark_context", None)
+
+    def start(settings, metastore=tmp_path / "metastore"):
+        url = {"spark.hadoop.javax.jdo.option.ConnectionURL": f"jdbc:derby:;databaseName={metastore}"}
+        with pytest.raises(NotStartedError):
+            session.spark_session(url | settings)
+        return dict(call.args for call in builder.config.call_args_list)
+
+    with patch.dict(os.environ):
+        yield start
+
+
+def test_a_metastore_in_the_root_folder_deletes_nothing(start, deleted):
+    start({}, "/metastore_db")
+    assert deleted == []
+
+
+def test_only_the_marked_scratch_folder_of_an_ended_process_is_deleted(start, deleted, at_exit, tmp_path):
+    scratch = tmp_path / "scratch"
+    (scratch / "resequencer-notes").mkdir(parents=True)
+    settings = {"spark.local.dir": str(scratch), "spark.checkpoint.dir": str(scratch / "checkpoints")}
+    first = start(settings)
+    killed = Path(first["spark.local.dir"])
+    (scratch / "resequencer-link").symlink_to(killed)
+    assert deleted == []
+    assert Path(first["spark.checkpoint.dir"]).parent == killed
+
+    at_exit.clear()
+    start(settings)
+    start(settings)
+    assert set(deleted) == {killed}
+    assert not list((scratch / "resequencer-notes").iterdir())
