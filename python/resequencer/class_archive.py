@@ -12,7 +12,8 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
-from resequencer.environment import jar_directory, java_command
+from resequencer.environment import jar_directory, java_command, pyspark_home
+from resequencer.java_environment import spark_home
 
 ARCHIVE = Path(sys.prefix) / "spark-classes.jsa"
 # A list without these classes comes from a command that ordered nothing.
@@ -22,6 +23,8 @@ _OF_A_WRITE = b"org/apache/spark/sql/delta/files/DeltaFileFormatWriter$"
 
 def java_option(recording: Path | None) -> str:
     """The option with which Java uses the archive, or else lists its classes in the file `recording`."""
+    if spark_home() != pyspark_home():
+        return ""
     if ARCHIVE.exists() and _is_current():
         return f'"-XX:SharedArchiveFile={ARCHIVE}"'
     if recording is None or _class_list().exists() or not os.access(ARCHIVE.parent, os.W_OK):
@@ -42,11 +45,13 @@ def keep_class_list(recording: Path) -> None:
 
 def is_due() -> bool:
     """Whether `ensure_archive` would build the archive now. That takes too long to do it unasked."""
-    return _class_list().exists() and not _is_current()
+    return _class_list().exists() and os.access(ARCHIVE.parent, os.W_OK) and not _is_current()
 
 
 def ensure_archive() -> str:
     """Build the archive if a run has listed the classes, and return a summary. A failure only costs speed."""
+    if not ARCHIVE.exists() and not os.access(ARCHIVE.parent, os.W_OK):
+        return "Class archive: none, because the Python environment is read-only"
     if not _class_list().exists():
         return "Class archive: none yet; the setup builds it after the first run"
     log = ARCHIVE.with_suffix(".log")
@@ -59,8 +64,8 @@ def ensure_archive() -> str:
 def _build(log: Path) -> None:
     unfinished = ARCHIVE.with_suffix(f".{os.getpid()}")
     options = f'-Xshare:dump "-XX:SharedClassListFile={_class_list()}" "-XX:SharedArchiveFile={unfinished}"'
-    home = jar_directory().parent
-    environment = {"SPARK_HOME": str(home), **os.environ, "SPARK_SUBMIT_OPTS": f"-XX:+UseSerialGC {options}"}
+    home = pyspark_home()
+    environment = {**os.environ, "SPARK_HOME": str(home), "SPARK_SUBMIT_OPTS": f"-XX:+UseSerialGC {options}"}
     with log.open("w") as output:
         print(
             "Archiving Java's classes so that Spark starts faster. This takes a minute or two ...", flush=True

@@ -1,7 +1,7 @@
 """Dependencies besides Python packages: Java, Spark's extra jars, and a browser and a broker for tests.
 
 `python -m resequencer.environment java jars browser broker` checks the named dependencies. It installs them
-if it can, and otherwise prints what to do. This module imports only the standard library at the top, because
+if it can, and otherwise prints what to do. This module needs only the standard library, because
 it must run before anything else works.
 """
 
@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import argparse
 import hashlib
-import json
 import os
 import re
 import shutil
@@ -19,6 +18,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from importlib.util import find_spec
 from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from resequencer import maven
 
 JAVA_VERSIONS = (17, 21)
 """Major versions of Java that Spark 4.1 supports; the first is the one that is installed."""
@@ -55,6 +57,11 @@ class Jar:
         """The file name that Spark's resolver gives the jar. The installed copy keeps it."""
         group, artifact, version = self.coordinate.split(":")
         return f"{group}_{artifact}-{version}.jar"
+
+    def versions_in(self, directory: Path) -> set[Path]:
+        """The files of any version of this library in a folder."""
+        group, artifact, _ = self.coordinate.split(":")
+        return {*directory.glob(f"{group}_{artifact}-[0-9]*.jar"), *directory.glob(f"{artifact}-[0-9]*.jar")}
 
 
 # The versions of all jars: Delta, and Spark's Kafka and Avro readers. The list is complete. Their other
@@ -107,13 +114,6 @@ JARS = (
         "5273c8bc8c0dca2211175c0d27efbd7228efae99689aac001a8e1ef8e872e9ef",
     ),
 )
-
-# Patterns over `group:artifact` that match every dependency of JARS except JARS themselves. These are not
-# installed, so excluding them saves a download of about 70 MB.
-EXCLUDED_DEPENDENCIES = (
-    "com.*:*", "org.[!a]*:*", "org.a[!p]*:*", "org.apache.[!cks]*:*", "org.apache.commons:commons-[!p]*",
-    "javax.*:*", "jakarta.*:*", "commons-*:*", "io.airlift:*",
-)  # fmt: skip
 
 BROKER = ("org.apache.kafka:kafka_2.13:4.1.1", "org.apache.kafka:kafka-tools:4.1.1")
 """A Kafka broker for the tests. It uses all its own dependencies, except that Scala comes from Spark."""
@@ -215,20 +215,33 @@ def install_package(name: str) -> bool:
     return done.returncode == 0
 
 
-def jar_directory() -> Path:
-    """Return the directory of this environment's pyspark from which Spark loads its libraries.
+def pyspark_home() -> Path:
+    """Return the folder of this environment's pyspark.
 
     Raises EnvironmentProblemError if pyspark is not installed.
     """
     spec = find_spec("pyspark")
     if spec is None or spec.origin is None:
         raise EnvironmentProblemError("pyspark is not installed in this Python: run `make setup`.")
-    return Path(spec.origin).parent / "jars"
+    return Path(spec.origin).parent
+
+
+def jar_directory() -> Path:
+    """Return the folder for JARS: pyspark's own, or the user's cache if that is read-only and lacks them."""
+    own = pyspark_home() / "jars"
+    if os.access(own, os.W_OK) or _has_jars(own):
+        return own
+    cache = os.environ.get("XDG_CACHE_HOME") or Path(os.environ.get("HOME", "/"), ".cache")
+    return Path(cache, "resequencer", "jars").absolute()
 
 
 def lacks_jars() -> bool:
     """Whether a jar is not installed. Unlike `ensure_jars`, this reads no file."""
-    return not all((jar_directory() / jar.file_name).is_file() for jar in JARS)
+    return not _has_jars(jar_directory())
+
+
+def _has_jars(directory: Path) -> bool:
+    return all(os.access(directory / jar.file_name, os.R_OK) for jar in JARS)
 
 
 def is_intact(path: Path, jar: Jar) -> bool:
@@ -236,31 +249,41 @@ def is_intact(path: Path, jar: Jar) -> bool:
     return path.is_file() and hashlib.sha256(path.read_bytes()).hexdigest() == jar.sha256
 
 
-def ensure_jars(directory: Path, cache: Path) -> str:
-    """Put the jars into Spark's own directory, so that no later run resolves anything; return a summary.
+def ensure_jars(directory: Path) -> str:
+    """Install the jars, so that no later run downloads anything; return a summary.
 
-    `cache` is the resolver's working folder. Other versions of the same libraries are removed, since Spark
-    would load both. Raises EnvironmentProblemError if a jar is unavailable or has the wrong checksum.
+    Raises EnvironmentProblemError if a jar is unavailable, has the wrong checksum, or cannot be installed.
     """
-    missing = [jar for jar in JARS if not is_intact(directory / jar.file_name, jar)]
-    if missing:
-        print("Resolving Spark's extra jars ...", flush=True)
-        resolve_jars(cache, [jar.coordinate for jar in JARS], EXCLUDED_DEPENDENCIES)
-    for jar in missing:
-        resolved = cache / "jars" / jar.file_name
-        if not is_intact(resolved, jar):
-            raise EnvironmentProblemError(
-                f"{jar.coordinate} is not the file that was pinned (SHA-256 {jar.sha256})."
-                f"\nRemove {cache} and try again; if the error persists, the repository has altered the file."
-            )
-        group, artifact, _ = jar.coordinate.split(":")
-        for other in directory.glob(f"{group}_{artifact}-[0-9]*.jar"):
-            other.unlink()
-        # Copy and then rename, so that a killed run leaves no partial jar.
-        unfinished = directory / f"{jar.file_name}.part"
-        shutil.copyfile(resolved, unfinished)
-        unfinished.replace(directory / jar.file_name)
+    try:
+        missing = [jar for jar in JARS if not is_intact(directory / jar.file_name, jar)]
+        if missing:
+            _install_jars(missing, directory)
+    except OSError as error:
+        raise EnvironmentProblemError(
+            f"The jars cannot be written to {directory}: {error.strerror}."
+            "\nFix: make that folder writable, or set XDG_CACHE_HOME to a writable folder."
+        ) from error
     return f"Jars: {len(JARS)} in {directory} ({len(missing)} new)"
+
+
+def _install_jars(jars: Sequence[Jar], directory: Path) -> None:
+    for jar in jars:
+        if others := [path for path in jar.versions_in(directory) if not jar.file_name.endswith(path.name)]:
+            raise EnvironmentProblemError(
+                f"Spark would load both {min(others)} and {jar.coordinate}.\nFix: remove that file."
+            )
+    print("Downloading Spark's extra jars ...", flush=True)
+    directory.mkdir(parents=True, exist_ok=True)
+    # Each jar is renamed into place, so that a killed setup leaves no partial one.
+    with TemporaryDirectory(prefix=".resequencer-", dir=directory) as folder:
+        resolve_jars(Path(folder), [jar.coordinate for jar in jars])
+        for jar in jars:
+            if not is_intact(Path(folder, jar.file_name), jar):
+                raise EnvironmentProblemError(
+                    f"{jar.coordinate} is not the file that was pinned (SHA-256 {jar.sha256})."
+                    "\nTry again. If the error persists, the repository has altered the file."
+                )
+            Path(folder, jar.file_name).replace(directory / jar.file_name)
 
 
 def broker_directory() -> Path:
@@ -277,39 +300,22 @@ def ensure_broker() -> str:
     names = [Jar(coordinate, "").file_name for coordinate in BROKER]
     if not all((directory / name).is_file() for name in names):
         print("Resolving a Kafka broker for the tests ...", flush=True)
-        resolve_jars(directory.parent, BROKER)
+        resolve_jars(directory, BROKER, transitive=True)
     return f"Kafka broker: {len(list(directory.glob('*.jar')))} jars in {directory}"
 
 
-def resolve_jars(cache: Path, coordinates: Sequence[str], excluded: Sequence[str] = ()) -> None:
-    """Let Spark's own resolver download jars, and what they depend on, to `cache`/jars.
-
-    The resolver runs in a separate process, because its output is long. If it fails, this function raises
-    EnvironmentProblemError with that output.
-    """
-    settings = {
-        "spark.jars.packages": ",".join(coordinates),
-        "spark.jars.excludes": ",".join(excluded),
-        "spark.jars.ivy": str(cache),
-    }
-    # Java resolves the jars as it starts, so no Spark context is needed.
-    start_spark = (
-        "import json, sys; from pyspark import SparkConf; from pyspark.java_gateway import launch_gateway; "
-        "launch_gateway(SparkConf().setAll(json.loads(sys.argv[1]).items()))"
-    )
-    done = subprocess.run(
-        [sys.executable, "-c", start_spark, json.dumps(settings)], capture_output=True, text=True, check=False
-    )
-    if done.returncode != 0:
-        printed = "\n".join((done.stdout + done.stderr).splitlines()[-40:])
-        raise EnvironmentProblemError(
-            f"{printed}\nSpark could not resolve jars (above). Is a Maven repository reachable?"
-        )
+def resolve_jars(folder: Path, coordinates: Sequence[str], transitive: bool = False) -> None:
+    """Download jars to a folder. Raises EnvironmentProblemError with the cause."""
+    ivy = next(pyspark_home().glob("jars/ivy-*.jar"))
+    try:
+        maven.download(java_command() or "java", ivy, coordinates, folder, transitive)
+    except maven.DownloadError as error:
+        raise EnvironmentProblemError(str(error)) from error
 
 
 CHECKS: dict[str, Callable[[], str]] = {
     "java": ensure_java,
-    "jars": lambda: ensure_jars(jar_directory(), Path(sys.prefix) / "ivy"),
+    "jars": lambda: ensure_jars(jar_directory()),
     "browser": ensure_browser,
     "broker": ensure_broker,
 }

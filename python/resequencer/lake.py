@@ -6,6 +6,8 @@ import os
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from resequencer.processing.errors import ProcessorError
+
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
@@ -38,8 +40,14 @@ def lake_of_profile(project: Path, profiles: Path | None, target: str | None) ->
         return Lake(spark_session(credentials.server_side_parameters), credentials.schema)
 
 
-def credentials_of_profile(project: Path, profiles: Path | None, target: str | None) -> Any:
-    """The target that dbt would use. The arguments and errors are those of `lake_of_profile`."""
+def load_credentials(
+    project: Path,
+    profiles: Path | None,
+    target: str | None,
+    profile: str | None = None,
+    variables: dict[str, Any] | None = None,
+) -> Any:
+    """The target that dbt would use, of any type."""
     from argparse import Namespace
 
     from dbt.cli.resolvers import default_profiles_dir
@@ -47,14 +55,17 @@ def credentials_of_profile(project: Path, profiles: Path | None, target: str | N
     from dbt.flags import set_from_args
     from dbt_common.context import set_invocation_context
 
-    from resequencer.processing.errors import ProcessorError
-
     if profiles is None:
         profiles = project if (project / "profiles.yml").is_file() else default_profiles_dir()
     # dbt's own commands start with the same setup.
     set_invocation_context(os.environ)
     set_from_args(Namespace(PROFILES_DIR=str(profiles)), None)
-    credentials = load_profile(str(project), {}, target_override=target).credentials
+    return load_profile(str(project), variables or {}, profile, target).credentials
+
+
+def credentials_of_profile(project: Path, profiles: Path | None, target: str | None) -> Any:
+    """A target with a Spark session. The arguments and errors are those of `lake_of_profile`."""
+    credentials = load_credentials(project, profiles, target)
     # Other target types, and a Thrift server, accept only SQL.
     if getattr(credentials, "method", None) != "session":
         raise ProcessorError(

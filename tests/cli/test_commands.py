@@ -20,6 +20,7 @@ from resequencer.cli.main import COMMANDS, main
 from resequencer.cli.project import VENDORED, link_package
 from resequencer.cli.run import Progress
 from resequencer.cli.show import table_lines
+from resequencer.environment import CHECKS
 from resequencer.serving import Server, announced, running_server
 
 GETTING_STARTED = read("docs/getting-started.md")
@@ -164,3 +165,16 @@ def test_only_a_live_server_of_this_folder_is_used(tmp_path):
             assert (tmp_path / "server.json").stat().st_mode & 0o077 == 0
             listener.close()
             assert running_server(tmp_path) is None
+
+
+@pytest.mark.parametrize(("target", "is_local"), [("connect", False), ("thrift", False), ("plain", True)])
+def test_only_a_local_target_needs_the_jars(call, monkeypatch, target, is_local):
+    call("init in")
+    installed = []
+    monkeypatch.setattr("resequencer.cli.project.lacks_jars", lambda: True)
+    monkeypatch.setitem(CHECKS, "jars", lambda: installed.append(True))
+    monkeypatch.setattr(
+        "dbt.cli.main.dbtRunner.invoke", lambda *_: SimpleNamespace(success=True, exception=None)
+    )
+    assert call(f"why a --target {target}")[0] == 0
+    assert bool(installed) == is_local

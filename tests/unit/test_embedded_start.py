@@ -1,9 +1,11 @@
 """What the adapter does before it starts Java. Spark and every deletion are mocked."""
 
 import os
+import subprocess
 from pathlib import Path
 from unittest.mock import MagicMock, patch
 
+import pyspark
 import pytest
 
 from dbt.adapters.sparksession import session
@@ -69,3 +71,22 @@ def test_only_the_marked_scratch_folder_of_an_ended_process_is_deleted(start, de
     start(settings)
     assert set(deleted) == {killed}
     assert not list((scratch / "resequencer-notes").iterdir())
+
+
+@pytest.mark.parametrize("version", ["3.5.1", pyspark.__version__])
+def test_spark_has_delta_whatever_spark_home_names(start, tmp_path, version):
+    (tmp_path / "jars").mkdir()
+    (tmp_path / "jars" / f"spark-core_2.13-{version}.jar").touch()
+    os.environ["SPARK_HOME"] = str(tmp_path)
+    start({})
+    home = Path(os.environ["SPARK_HOME"])
+    assert (home == tmp_path) == (version == pyspark.__version__)
+    assert "delta-spark" in f"{list(home.glob('jars/*'))}{os.environ.get('SPARK_DIST_CLASSPATH')}"
+
+
+@pytest.mark.parametrize("locale", [{"LC_ALL": "C"}, {"LC_ALL": "", "LANG": "xx_XX.UTF-8"}])
+def test_java_reads_file_names_as_utf_8_without_a_locale(start, locale):
+    os.environ.update(locale)
+    start({})
+    shown = subprocess.run(["java", "-XshowSettings:properties", "-version"], capture_output=True, text=True)
+    assert "sun.jnu.encoding = UTF-8" in shown.stderr

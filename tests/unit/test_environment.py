@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
@@ -106,16 +105,15 @@ class TestJars:
     @pytest.fixture(autouse=True)
     def resolver(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         """One jar, which the resolver finds."""
-        self.directory, self.cache = tmp_path / "jars", tmp_path / "cache"
+        self.directory = tmp_path / "jars"
         self.directory.mkdir()
         (self.directory / "other-1.0.0.jar").touch()
         self.resolved = 0
         self.served = self.content
 
-        def resolve(cache: Path, coordinates: Sequence[str], excluded: Sequence[str]) -> None:
+        def resolve(folder, coordinates):
             self.resolved += 1
-            (cache / "jars").mkdir(parents=True, exist_ok=True)
-            (cache / "jars" / self.jar.file_name).write_bytes(self.served)
+            (folder / self.jar.file_name).write_bytes(self.served)
 
         monkeypatch.setattr(environment, "JARS", (self.jar,))
         monkeypatch.setattr(environment, "resolve_jars", resolve)
@@ -124,25 +122,26 @@ class TestJars:
         return sorted(path.name for path in self.directory.iterdir())
 
     def test_resolved_once(self) -> None:
-        assert "(1 new)" in environment.ensure_jars(self.directory, self.cache)
-        assert "(0 new)" in environment.ensure_jars(self.directory, self.cache)
+        assert "(1 new)" in environment.ensure_jars(self.directory)
+        assert "(0 new)" in environment.ensure_jars(self.directory)
         assert self.resolved == 1
         assert self.names() == ["com.example_library-2.0.0.jar", "other-1.0.0.jar"]
 
-    def test_another_version_is_replaced(self) -> None:
+    def test_another_version_is_named_and_kept(self) -> None:
         (self.directory / "com.example_library-1.9.0.jar").touch()
-        environment.ensure_jars(self.directory, self.cache)
-        assert self.names() == ["com.example_library-2.0.0.jar", "other-1.0.0.jar"]
+        with pytest.raises(EnvironmentProblemError, match=r"would load both .*library-1.9.0.jar"):
+            environment.ensure_jars(self.directory)
+        assert self.names() == ["com.example_library-1.9.0.jar", "other-1.0.0.jar"]
 
     def test_a_broken_copy_is_replaced(self) -> None:
         (self.directory / self.jar.file_name).write_bytes(self.content[:3])
-        environment.ensure_jars(self.directory, self.cache)
+        environment.ensure_jars(self.directory)
         assert (self.directory / self.jar.file_name).read_bytes() == self.content
 
     def test_an_altered_jar_is_refused(self) -> None:
         self.served = b"something else"
         with pytest.raises(EnvironmentProblemError, match="not the file that was pinned"):
-            environment.ensure_jars(self.directory, self.cache)
+            environment.ensure_jars(self.directory)
         assert self.names() == ["other-1.0.0.jar"]
 
 

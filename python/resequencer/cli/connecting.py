@@ -26,6 +26,12 @@ def add_profile_options(parser: argparse.ArgumentParser) -> None:
     )
 
 
+def profile_arguments(given: argparse.Namespace) -> list[str]:
+    """Those options as arguments for dbt."""
+    options = {"--target": given.target, "--profiles-dir": given.profiles_dir}
+    return [f"{name}={value}" for name, value in options.items() if value]
+
+
 @contextmanager
 def opened_lake(given: argparse.Namespace) -> Iterator[Lake]:
     """The lake that the options choose. With a running server, dbt is not even imported."""
@@ -33,7 +39,7 @@ def opened_lake(given: argparse.Namespace) -> Iterator[Lake]:
     server = running_server(Path(os.environ.get("RESEQUENCER_HOME", ".resequencer")))
     with plain_errors():
         if server is None or given.target or given.profiles_dir or server.selection != profile_selection():
-            prepare_project()
+            prepare_project(profile_arguments(given))
             yield lake_of_profile(Path(), given.profiles_dir, given.target)
             return
         from pyspark.sql import SparkSession

@@ -248,7 +248,7 @@ def main(arguments: Sequence[str]) -> int:
     """Write the page; return the exit code."""
     description = "Write the documentation of all models, with the lineage graph, as one HTML page."
     _, asked = DbtParser("resequencer docs", description, "resequencer docs").split(arguments)
-    prepare_project()
+    prepare_project(asked)
     # The page's settings would conflict with the user's lake. An empty lake also never blocks a run.
     os.environ["RESEQUENCER_HOME"] = str(target_of(asked) / "lake" / "docs")
     return write_page(asked)

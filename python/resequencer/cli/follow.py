@@ -296,7 +296,7 @@ def main(arguments: Sequence[str]) -> int:
     given, for_dbt = parser.split(arguments)
     if {"--full-refresh", "-f"} & set(for_dbt):
         parser.error("--full-refresh would reprocess everything in each run: use it once, with dbt run")
-    prepare_project()
+    prepare_project(for_dbt)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, _ending)
     follower = Follower(for_dbt)

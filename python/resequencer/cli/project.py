@@ -4,13 +4,17 @@ from __future__ import annotations
 
 import os
 import sys
+from collections.abc import Sequence
 from contextlib import redirect_stdout, suppress
 from pathlib import Path
 
 import yaml
 
 from resequencer.cli.arguments import CommandError
+from resequencer.cli.invoking import common_arguments
 from resequencer.environment import CHECKS, java_problem, lacks_jars
+from resequencer.java_environment import prepare_java_environment
+from resequencer.lake import load_credentials
 
 VENDORED = Path("vendor/resequencer")
 """Where a project made by `resequencer init` finds the package. Its files then name no machine's paths."""
@@ -31,15 +35,38 @@ def require_project() -> None:
         )
 
 
-def prepare_project() -> None:
-    """Set up whatever dbt still needs to run here. Raise CommandError without a project or Java."""
+def prepare_project(for_dbt: Sequence[str] = ()) -> None:
+    """Set up whatever dbt needs to run with these arguments. Raise CommandError without a project or Java."""
     require_project()
-    if problem := java_problem():
-        raise CommandError(f"{problem} `resequencer setup` installs it, or explains how to.")
-    if lacks_jars():
+    problem = java_problem()
+    if (problem or lacks_jars()) and _starts_java(for_dbt):
+        if problem:
+            raise CommandError(f"{problem} `resequencer setup` installs it, or explains how to.")
         with redirect_stdout(sys.stderr):
             CHECKS["jars"]()
+    prepare_java_environment()
     link_package()
+
+
+def _starts_java(for_dbt: Sequence[str]) -> bool:
+    """Whether the target runs Spark in this process, and not on a server."""
+    from dbt_common.exceptions import DbtBaseException
+
+    common = common_arguments(for_dbt)
+    given = dict(zip(common[::2], common[1::2], strict=True))
+    profiles = given.get("--profiles-dir", os.environ.get("DBT_PROFILES_DIR"))
+    try:
+        credentials = load_credentials(
+            Path(given.get("--project-dir", "")),
+            Path(profiles) if profiles else None,
+            given.get("--target", os.environ.get("DBT_TARGET")),
+            given.get("--profile", os.environ.get("DBT_PROFILE")),
+            yaml.safe_load(given.get("--vars", "{}")),
+        )
+    except (DbtBaseException, yaml.YAMLError):
+        return False  # dbt reports the mistake
+    is_session = getattr(credentials, "method", None) == "session"
+    return is_session and "spark.remote" not in credentials.server_side_parameters
 
 
 def landing_folder() -> Path | None:

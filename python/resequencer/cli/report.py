@@ -63,7 +63,7 @@ def main(arguments: Sequence[str]) -> int:
         "--no-run", action="store_true", help="use the existing tables instead of running dbt"
     )
     given, for_dbt = parser.split(arguments)
-    prepare_project()
+    prepare_project(for_dbt)
     # Import these late. They take seconds, which would delay the messages above.
     from dbt.adapters.factory import FACTORY
     from dbt.cli.main import dbtRunner

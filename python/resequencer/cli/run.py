@@ -54,7 +54,7 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("--test", action="store_true", help="also run the data tests")
     parser.add_argument("--verbose", action="store_true", help="print dbt's own log")
     given, for_dbt = parser.split(arguments)
-    prepare_project()
+    prepare_project(for_dbt)
     progress = Progress()
     progress.say("Reading the project and starting Spark")
     # This import takes seconds, so it comes after the checks.

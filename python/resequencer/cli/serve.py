@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from resequencer.cli.arguments import CommandError, Parser
-from resequencer.cli.connecting import add_profile_options, plain_errors
+from resequencer.cli.connecting import add_profile_options, plain_errors, profile_arguments
 from resequencer.cli.project import prepare_project
 from resequencer.cli.status import read_status
 from resequencer.lake import Lake, credentials_of_profile
@@ -38,7 +38,7 @@ def main(arguments: Sequence[str]) -> int:
     parser = Parser("resequencer serve", DESCRIPTION, "resequencer serve &")
     add_profile_options(parser)
     given = parser.parse_args(arguments)
-    prepare_project()
+    prepare_project(profile_arguments(given))
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, signal.default_int_handler)
     with suppress(KeyboardInterrupt), plain_errors():

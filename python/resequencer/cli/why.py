@@ -30,7 +30,7 @@ def operation_of(arguments: Sequence[str]) -> list[str]:
 def main(arguments: Sequence[str]) -> int:
     """Explain where one message is, and why."""
     operation = operation_of(arguments)
-    prepare_project()
+    prepare_project(operation)
     # Import dbt late. It takes seconds, which would delay the messages above.
     from dbt.cli.main import dbtRunner
 

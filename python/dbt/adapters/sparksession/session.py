@@ -33,6 +33,7 @@ from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
 from dbt.adapters.sparksession.scratch import CHECKPOINT_DIR, LOCAL_DIR, create_scratch
 from dbt.adapters.sparksession.steps import PLANNED, RESOLVED
 from resequencer import class_archive
+from resequencer.java_environment import prepare_java_environment
 from resequencer.serving import running_server
 
 SERVED = "resequencer.served"
@@ -367,6 +368,7 @@ def _prepare_java(parameters: Mapping[str, str]) -> dict[str, str]:
     home = lake_home(parameters)
     if home and LOCAL_DIR in parameters:
         claim(home / "lake.lock")
+    prepare_java_environment()
     scratch = create_scratch(parameters, home)
     folder = Path(scratch[LOCAL_DIR]) if scratch else None
     if folder:
