@@ -39,6 +39,9 @@ class Server:
     def authorize(self) -> str:
         """Give this process the token, and return the server's address."""
         os.environ[TOKEN_VARIABLE] = self.token
+        # gRPC would call a proxy even for localhost. It ignores no_proxy once its own variable is set.
+        direct = os.environ.get("no_grpc_proxy", os.environ.get("no_proxy", "")).split(",")  # noqa: SIM112
+        os.environ.update(no_grpc_proxy=",".join(dict.fromkeys([*filter(None, direct), "localhost"])))
         # pyspark sends a token without TLS only to the name localhost.
         return f"sc://localhost:{self.port}"
 

@@ -11,6 +11,7 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 from hatchling.builders.wheel import WheelBuilder
+from tests.adapter.spark_home import free_port
 from tests.java import FEW_ROWS, PLANS_ONCE, SHORT_LIFE
 from tests.manual import ROOT, blocks, read
 from tests.reporting import count_runs
@@ -32,6 +33,9 @@ class User:
             "PYTHONPATH": str(installed),
             "RESEQUENCER_JAVA_OPTIONS": f"{SHORT_LIFE} {FEW_ROWS} {PLANS_ONCE}",
             "RESEQUENCER_SHUFFLE_PARTITIONS": "2",
+            # Nothing listens there. The commands must reach their server without it.
+            "https_proxy": f"http://127.0.0.1:{free_port()}",
+            "no_proxy": "",
             "TZ": "Asia/Tokyo",
         }
 

@@ -90,3 +90,11 @@ def test_java_reads_file_names_as_utf_8_without_a_locale(start, locale):
     start({})
     shown = subprocess.run(["java", "-XshowSettings:properties", "-version"], capture_output=True, text=True)
     assert "sun.jnu.encoding = UTF-8" in shown.stderr
+
+
+@pytest.mark.parametrize(
+    ("master", "is_private"), [(None, True), ("local[2]", True), ("spark://127.0.0.1:7077", False)]
+)
+def test_only_a_local_spark_is_bound_to_loopback(start, master, is_private):
+    options = start({"spark.master": master} if master else {})["spark.driver.extraJavaOptions"]
+    assert ("bindAddress=127.0.0.1" in options, "authenticate=true" in options) == (is_private, is_private)

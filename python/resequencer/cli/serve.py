@@ -30,7 +30,6 @@ _CONNECT = {
     "spark.connect.grpc.binding.address": "127.0.0.1",
     "spark.connect.grpc.binding.port": "0",
 }
-_LOOPBACK = {"spark.driver.bindAddress": "127.0.0.1", "spark.driver.host": "127.0.0.1"}
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -59,8 +58,7 @@ def _serve(profiles: Path | None, target: str | None) -> None:
 
     print("Starting Spark ...", flush=True)
     token = os.environ[TOKEN_VARIABLE] = secrets.token_urlsafe()
-    local = _LOOPBACK if session.has_workers_here(parameters) else {}
-    spark = session.spark_session({**local, **parameters, **_CONNECT})
+    spark = session.spark_session({**parameters, **_CONNECT})
     # The metastore creates its own tables on first use. Clients cannot alter them.
     spark.sql("show tables").collect()
     session.make_room_for_long_views(parameters)

@@ -4,10 +4,12 @@ import os
 import re
 import sys
 from collections.abc import Mapping
+from contextlib import suppress
 from importlib.resources import files
 from pathlib import Path
 
 from resequencer import class_archive
+from resequencer.java_environment import spark_home
 
 _JAVA_OPTIONS = "spark.driver.extraJavaOptions"
 _LOGGING = re.compile(r"-Dlog4j2\.configurationFile=([^\s\",:]+)(?=\s|$)")
@@ -18,6 +20,11 @@ _ON_LINUX = "-Djdk.lang.Process.launchMechanism=VFORK -XX:+UseTransparentHugePag
 _TO_STDERR = "-Xlog:all=off:stdout -Xlog:all=warning,pagesize=error:stderr -XX:+DisplayVMOutputToStderr"
 # Java 17 can crash if a profiler or an agent instruments archived classes.
 _PROFILER = re.compile(r"FlightRecord|-javaagent|-agentlib|-agentpath")
+# As Java's properties, these are defaults that any setting of the profile replaces.
+_PRIVATE = (
+    "-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true"
+    " -Dspark.ui.enabled=false"
+)
 _VARIABLES = ("SPARK_SUBMIT_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
 
 
@@ -26,10 +33,25 @@ def class_list(scratch: Path) -> Path:
     return scratch / "classes.txt"
 
 
+def is_local(parameters: Mapping[str, str]) -> bool:
+    """Whether all of Spark runs in one Java. That is Spark's default if nothing names a master."""
+    defaults = Path(os.environ.get("SPARK_CONF_DIR") or spark_home() / "conf", "spark-defaults.conf")
+    elsewhere = os.environ.get("PYSPARK_SUBMIT_ARGS", "")
+    with suppress(OSError):
+        elsewhere += f"\n{defaults.read_text(errors='replace')}"
+    named = re.search(r"^[^#\n]*(?:--|spark[.])master[\s=:]+(\S+)", elsewhere, re.MULTILINE)
+    master = parameters.get("spark.master") or (named[1] if named else os.environ.get("MASTER", "local"))
+    return master.partition("[")[0] == "local"
+
+
 def with_java_options(parameters: Mapping[str, str], scratch: Path | None) -> dict[str, str]:
     """The profile's parameters with these options. Java uses the last of two, so the profile's own win."""
     of_profile = parameters.get(_JAVA_OPTIONS, "")
-    options = [_TO_STDERR, _ON_LINUX if sys.platform == "linux" else ""]
+    options = [
+        _TO_STDERR,
+        _ON_LINUX if sys.platform == "linux" else "",
+        _PRIVATE if is_local(parameters) else "",
+    ]
     if not any(map(_PROFILER.search, (of_profile, *(os.environ.get(name, "") for name in _VARIABLES)))):
         options.append(class_archive.java_option(class_list(scratch) if scratch else None))
     options.append(of_profile)

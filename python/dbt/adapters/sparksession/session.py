@@ -28,7 +28,7 @@ from pyspark.sql.classic.dataframe import DataFrame as ClassicDataFrame
 from pyspark.sql.conf import RuntimeConfig
 
 from dbt.adapters.sparksession.errors import lake_in_use, server_unreachable
-from dbt.adapters.sparksession.java_options import class_list, with_java_options
+from dbt.adapters.sparksession.java_options import class_list, is_local, with_java_options
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
 from dbt.adapters.sparksession.scratch import CHECKPOINT_DIR, LOCAL_DIR, create_scratch
 from dbt.adapters.sparksession.steps import PLANNED, RESOLVED
@@ -369,6 +369,9 @@ def _prepare_java(parameters: Mapping[str, str]) -> dict[str, str]:
     if home and LOCAL_DIR in parameters:
         claim(home / "lake.lock")
     prepare_java_environment()
+    if is_local(parameters):
+        # Only this variable binds the Spark UI, if a profile enables it.
+        os.environ.setdefault("SPARK_LOCAL_IP", "127.0.0.1")
     scratch = create_scratch(parameters, home)
     folder = Path(scratch[LOCAL_DIR]) if scratch else None
     if folder:
