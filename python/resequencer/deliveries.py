@@ -1,5 +1,5 @@
 """The public names of the places that a processor writes outcomes to."""
 
-from resequencer.processing.deliveries import Folder, Relation
+from resequencer.processing.deliveries import Deliveries, Delivery, Folder, Relation
 
-__all__ = ["Folder", "Relation"]
+__all__ = ["Deliveries", "Delivery", "Folder", "Relation"]

@@ -1,6 +1,6 @@
-"""The public names of the warning and the error that leases raise."""
+"""The public names of leases."""
 
 from resequencer.processing.errors import ProcessorError
-from resequencer.processing.leases import LeaseStorageWarning
+from resequencer.processing.leases import LeaseStorageWarning, Session
 
-__all__ = ["LeaseStorageWarning", "ProcessorError"]
+__all__ = ["LeaseStorageWarning", "ProcessorError", "Session"]

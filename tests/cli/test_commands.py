@@ -10,6 +10,7 @@ import sys
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import jsonschema
 import pytest
@@ -17,6 +18,7 @@ import yaml
 from tests.manual import ROOT, blocks, read
 
 from resequencer.cli.main import COMMANDS, main
+from resequencer.cli.outlets import selection
 from resequencer.cli.project import VENDORED, link_package
 from resequencer.cli.run import Progress
 from resequencer.cli.show import table_lines
@@ -178,3 +180,59 @@ def test_only_a_local_target_needs_the_jars(call, monkeypatch, target, is_local)
     )
     assert call(f"why a --target {target}")[0] == 0
     assert bool(installed) == is_local
+
+
+@pytest.mark.parametrize(
+    ("path", "is_refused"),
+    [
+        ("in/*.jsonl", True),
+        ("{in,b}", True),
+        ("[^x]?", True),
+        ("{{ env_var('NONE', 'in') }}", True),
+        ("in/*.csv", False),
+    ],
+)
+@pytest.mark.parametrize("setting", ["landing", "deliveries"])
+def test_an_export_that_a_glob_matches_is_refused(call, monkeypatch, setting, path, is_refused):
+    Path("dbt_project.yml").write_text(yaml.safe_dump({"vars": {f"resequencer__{setting}": {"path": path}}}))
+    monkeypatch.setattr("resequencer.cli.export.opened_lake", Mock(side_effect=OSError("no lake")))
+    assert ("a run would read it" if is_refused else "no lake") in call("export released in/out.jsonl")[1]
+
+
+@pytest.mark.parametrize(("outlet", "first"), [("released", "sequence_id"), ("host_queue", "host")])
+def test_passthrough_columns_do_not_change_the_order(monkeypatch, outlet, first):
+    monkeypatch.setattr("pyspark.sql.functions.col", lambda name: Mock(asc_nulls_last=lambda: name))
+    lake = Mock()
+    lake.spark.table.return_value.columns = ["sequence_id", "release_position", "host", "queue_position"]
+    given = SimpleNamespace(outlet=outlet, columns=None, sequence=None, ruleset=None)
+    assert selection(lake, given)[1][0] == first
+
+
+@pytest.mark.parametrize("line", ["why", "action resume --ruleset a --relation b --sequence"])
+@pytest.mark.parametrize("text", ["a😀𠮷", "a\x7f\x85\u2028", "007"])
+def test_dbt_gets_any_id_unchanged(call, monkeypatch, line, text):
+    call("init in")
+    invoke = Mock(return_value=SimpleNamespace(success=True, exception=None))
+    monkeypatch.setattr("dbt.cli.main.dbtRunner.invoke", invoke)
+    call(f"{line} '{text}'")
+    given = yaml.load(invoke.call_args.args[0][4], yaml.CSafeLoader)
+    assert text in given.get("action", given).values()
+
+
+def test_a_user_without_a_name_can_write_an_action(call, monkeypatch):
+    monkeypatch.setattr("getpass.getuser", Mock(side_effect=KeyError))
+    assert call("action resume --ruleset a --sequence b --path actions")[0] == 0
+    assert f"uid {os.getuid()}" in next(Path("actions").iterdir()).read_text()
+
+
+def test_only_a_link_that_a_command_made_follows_the_installed_package(call, monkeypatch, tmp_path):
+    call("init in")
+    for name in ("newer", "fork"):
+        Path(name).mkdir()
+    monkeypatch.setattr("resequencer.cli.project.bundled_package", lambda: tmp_path / "newer")
+    link_package()
+    assert VENDORED.resolve().name == "newer"
+    VENDORED.unlink()
+    VENDORED.symlink_to(tmp_path / "fork")
+    link_package()
+    assert Path("dbt_packages/resequencer").resolve().name == "fork"

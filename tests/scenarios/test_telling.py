@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 import subprocess
 from pathlib import Path
@@ -108,7 +107,7 @@ def test_why_knows_messages_of_no_ordered_subscription(
 
 def test_the_arguments_of_make_why() -> None:
     """As the Makefile gives them: -- is there also where nothing follows it."""
-    asked = json.dumps({"message_id": "m4", "ruleset": "orders", "sequence": "s"})
+    asked = "{message_id: m4, ruleset: orders, sequence: s}\n"
     options = ["m4", "--ruleset", "orders", "--sequence", "s", "--"]
     assert operation_of(options) == ["--quiet", "run-operation", "why", "--args", asked]
     assert operation_of([*options, "--vars", "{}"])[-3:] == [asked, "--vars", "{}"]

@@ -71,3 +71,9 @@ def test_one_that_goes_on(monkeypatch: pytest.MonkeyPatch) -> None:
     with consumer("import time; time.sleep(60)"):
         pass
     assert time.monotonic() - begun < 30
+
+
+def test_an_invalid_byte_in_an_answer_is_replaced():
+    script = r"""import os; input(); os.write(1, b'{"outcome": "failed", "detail": "n\xe9"}\n')"""
+    with consumer(script) as latin:
+        assert answered(latin, None) == Answer("failed", "n\ufffd")

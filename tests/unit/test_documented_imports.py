@@ -31,6 +31,11 @@ def python(*arguments: str) -> subprocess.CompletedProcess[str]:
     [
         ("deliveries", "Folder", "deliveries"),
         ("deliveries", "Relation", "deliveries"),
+        ("consumer", "Consumer", "consumer"),
+        ("deliveries", "Deliveries", "deliveries"),
+        ("deliveries", "Delivery", "deliveries"),
+        ("leases", "Session", "leases"),
+        ("processor", "work", "loop"),
         ("handover", "NEXT", "handover"),
         ("leases", "LeaseStorageWarning", "leases"),
         ("leases", "ProcessorError", "errors"),

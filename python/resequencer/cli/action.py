@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import argparse
 import getpass
-import json
+import os
 import sys
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -19,6 +19,7 @@ from uuid import uuid4
 import yaml
 
 from resequencer.cli.arguments import Parser
+from resequencer.cli.invoking import as_argument
 from resequencer.cli.project import link_package
 from resequencer.landing import land, local_folder
 
@@ -98,7 +99,7 @@ def write_to_table(relation: str, action: dict[str, Any]) -> None:
     from dbt.cli.main import dbtRunner
 
     link_package()
-    arguments = json.dumps({"relation": relation, "action": action})
+    arguments = as_argument({"relation": relation, "action": action})
     done = dbtRunner().invoke(["--quiet", "run-operation", "insert_action", "--args", arguments])
     if not done.success:
         raise ActionError(f"The action was not written to {relation}. See the error above.")
@@ -166,6 +167,13 @@ def action_of_messagebox(chosen: argparse.Namespace) -> dict[str, Any]:
     return {name: value for name, value in action.items() if value is not None}
 
 
+def _user_name() -> str:
+    try:
+        return getpass.getuser()
+    except (KeyError, OSError):  # a container's uid often has no name
+        return f"uid {os.getuid()}"
+
+
 def _time(text: str) -> str:
     """Validate an ISO 8601 time for argparse, and return it unchanged."""
     try:
@@ -198,7 +206,7 @@ def arguments(command: Sequence[str]) -> argparse.Namespace:
     box.add_argument("--error-code", metavar="CODE", help="for suspend: any text")
     box.add_argument("--error-description", metavar="TEXT", help="for suspend: any text")
     parser.add_argument("--why", help="the reason, which is stored with the action")
-    parser.add_argument("--by", default=getpass.getuser(), help="default: %(default)s")
+    parser.add_argument("--by", default=_user_name(), help="default: %(default)s")
     now = datetime.now(UTC).isoformat(timespec="milliseconds")
     parser.add_argument("--at", type=_time, default=now, help="timestamp; default: now")
     parser.add_argument("--id", help="action id; actions with the same id are applied once")

@@ -9,7 +9,8 @@ from tempfile import TemporaryDirectory
 from resequencer.cli.arguments import CommandError, Parser
 from resequencer.cli.connecting import opened_lake
 from resequencer.cli.outlets import JSON_OPTIONS, add_outlet_options, selection
-from resequencer.cli.project import landing_folder
+from resequencer.cli.project import input_paths
+from resequencer.globs import covers
 
 DESCRIPTION = """\
 Write an outlet or a sequence table to one JSON Lines or Parquet file, in order.
@@ -29,7 +30,7 @@ def main(arguments: Sequence[str]) -> int:
         raise CommandError(f"{given.file} must be a file whose name ends in .jsonl or .parquet.")
     if not file.parent.is_dir():
         raise CommandError(f"The folder {given.file.parent} does not exist. Create it first.")
-    if (landing := landing_folder()) and file.resolve().is_relative_to(landing):
+    if any(covers(path, file) for path in input_paths()):
         raise CommandError(f"{given.file} is in the landing folder, so a run would read it. Choose another.")
 
     with TemporaryDirectory(prefix=".export-", dir=file.parent) as folder, opened_lake(given) as lake:

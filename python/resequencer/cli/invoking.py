@@ -74,4 +74,9 @@ def with_variables(
         variables = change(dict(yaml.safe_load(given.vars) or {}))
     except (yaml.YAMLError, TypeError, ValueError) as error:
         raise CommandError("--vars must be a YAML mapping, such as '{resequencer__as_of: now}'.") from error
-    return [*rest, "--vars", yaml.safe_dump(dict(variables), default_flow_style=True)]
+    return [*rest, "--vars", as_argument(variables)]
+
+
+def as_argument(values: Mapping[str, Any]) -> str:
+    """The text for dbt's --args or --vars. dbt reads it as YAML, which refuses JSON's escapes for emoji."""
+    return yaml.safe_dump(dict(values), default_flow_style=True, sort_keys=False)

@@ -27,6 +27,9 @@ _ORDER = (
     "host", "queue_position", "sequence_id", "release_position", "ruleset", "epoch", "sequence_number",
     "range_start", "arrived_at", "message_id", "attempt", "batch_id",
 )  # fmt: skip
+# The outlets have passthrough columns, which may have the names that only other tables are sorted by.
+_OUTLETS = ("released", "bypass", "failure", "nohit", "pending", "handover", "dead_letter")
+_NOT_OF_OUTLETS = ("host", "queue_position", "range_start")
 
 
 def add_outlet_options(parser: argparse.ArgumentParser) -> None:
@@ -67,5 +70,6 @@ def selection(lake: Lake, given: argparse.Namespace) -> tuple[DataFrame, list[Co
         raise CommandError(f"{given.outlet} has no column {unknown[0]!r}. It has {', '.join(available)}.")
     for name, value in filters.items():
         rows = rows.where(col(name) == lit(value))
-    order = [name for name in _ORDER if name in available] or available[:1]
+    of_user = _NOT_OF_OUTLETS if given.outlet.removeprefix(PREFIX).lower() in _OUTLETS else ()
+    order = [name for name in _ORDER if name in available and name not in of_user] or available[:1]
     return rows, [col(name).asc_nulls_last() for name in order], list(dict.fromkeys(columns))

@@ -18,6 +18,8 @@ from resequencer.lake import load_credentials
 
 VENDORED = Path("vendor/resequencer")
 """Where a project made by `resequencer init` finds the package. Its files then name no machine's paths."""
+# This file holds the target of the link that a command has made.
+_LINK_MARKER = Path("dbt_packages/.linked-by-resequencer")
 
 
 def bundled_package() -> Path:
@@ -69,13 +71,22 @@ def _starts_java(for_dbt: Sequence[str]) -> bool:
     return is_session and "spark.remote" not in credentials.server_side_parameters
 
 
-def landing_folder() -> Path | None:
-    """The landing path that dbt_project.yml names, if it names one."""
+def input_paths() -> list[str]:
+    """The paths and globs from which dbt_project.yml reads messages, outcomes, actions and subscriptions."""
+    from jinja2 import TemplateError
+    from jinja2.sandbox import SandboxedEnvironment
+
     try:
-        project = yaml.safe_load(Path("dbt_project.yml").read_text(encoding="utf-8"))
-        return Path(project["vars"]["resequencer__landing"]["path"]).resolve()
+        variables = yaml.safe_load(Path("dbt_project.yml").read_text(encoding="utf-8"))["vars"]
+        variables = {**variables, **(variables.get("resequencer") or {})}
     except (OSError, yaml.YAMLError, KeyError, TypeError):
-        return None
+        return []
+    paths = []
+    for name in ("landing", "deliveries", "actions", "subscriptions"):
+        with suppress(KeyError, TypeError, TemplateError):
+            template = SandboxedEnvironment().from_string(variables[f"resequencer__{name}"]["path"])
+            paths.append(template.render(env_var=os.environ.get, var=variables.get))
+    return paths
 
 
 def link_package() -> None:
@@ -86,9 +97,29 @@ def link_package() -> None:
             return
     except (OSError, yaml.YAMLError, KeyError, TypeError):
         return  # dbt reports a broken file
-    _link(VENDORED, bundled_package())
+    if _is_users_link():
+        print(
+            f"{VENDORED} links to {VENDORED.readlink()}. Remove it to use the installed package.",
+            file=sys.stderr,
+        )
+    else:
+        _link(VENDORED, bundled_package())
     # `dbt deps` does the same, but takes seconds.
     _link(Path("dbt_packages/resequencer"), os.pardir / VENDORED)
+    if VENDORED.resolve() == bundled_package():
+        with suppress(OSError):
+            _LINK_MARKER.write_bytes(bytes(bundled_package()))
+
+
+def _is_users_link() -> bool:
+    """Whether VENDORED links to another package that exists, and no command has made that link."""
+    target = VENDORED.resolve()
+    if not VENDORED.is_symlink() or not target.exists() or target.match("resequencer/project"):
+        return False
+    with suppress(OSError):
+        if _LINK_MARKER.read_bytes() == bytes(target):
+            return False
+    return target != bundled_package()
 
 
 def _link(link: Path, target: Path) -> None:

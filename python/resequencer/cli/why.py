@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
 
 from resequencer.cli.arguments import DbtParser
-from resequencer.cli.invoking import exit_code, reject_usage_error
+from resequencer.cli.invoking import as_argument, exit_code, reject_usage_error
 from resequencer.cli.project import prepare_project
 
 
@@ -24,7 +23,7 @@ def operation_of(arguments: Sequence[str]) -> list[str]:
     if not given.message_id:
         parser.error("give a message id, such as order-7-3")
     asked = {name: value for name, value in vars(given).items() if value is not None}
-    return ["--quiet", "run-operation", "why", "--args", json.dumps(asked), *for_dbt]
+    return ["--quiet", "run-operation", "why", "--args", as_argument(asked), *for_dbt]
 
 
 def main(arguments: Sequence[str]) -> int:

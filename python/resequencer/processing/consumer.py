@@ -39,7 +39,12 @@ class Consumer:
             # Use a separate process group, so that Ctrl-C reaches only the processor. The consumer can then
             # finish its current message.
             self._process = subprocess.Popen(
-                command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, start_new_session=True
+                command,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                encoding="utf-8",
+                errors="replace",
+                start_new_session=True,
             )
         except OSError as error:
             raise ProcessorError(f"The command {self._name} cannot be started: {error}.") from error
@@ -90,9 +95,11 @@ class Consumer:
 
     def _read(self) -> None:
         assert self._process.stdout is not None
-        for line in self._process.stdout:
-            self._lines.put(line)
-        self._lines.put(None)
+        try:
+            for line in self._process.stdout:
+                self._lines.put(line)
+        finally:
+            self._lines.put(None)
 
     def _ended(self) -> ProcessorError:
         try:
@@ -108,7 +115,7 @@ class Consumer:
     def _parsed(self, line: str) -> Answer:
         try:
             answer = json.loads(line)
-        except ValueError:
+        except (ValueError, RecursionError):
             answer = None
         detail = answer.get("detail") if isinstance(answer, dict) else None
         if (
