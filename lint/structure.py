@@ -255,6 +255,8 @@ class Project:
         for macro in macros.values():
             entry = entries.get(macro.name)
             where = f"{macro.folder}/{macro.name}"
+            if entry is None and macro.name in self.macros:
+                continue  # an internal macro has a header comment instead
             if entry is None or not entry.get("description"):
                 problems.append(f"{where} has no description")
                 continue
@@ -281,7 +283,7 @@ class Project:
         for macro in (self.macros | self.generic_tests).values():
             where = f"{macro.folder}/{macro.name}"
             entry = self.said_of_macros.get(macro.name, {})
-            is_private = (entry.get("docs") or {}).get("show") is False
+            is_private = not entry or (entry.get("docs") or {}).get("show") is False
             name = macro.name.removeprefix("test_")
             if is_private and macro.name in names:
                 problems.append(f"{where} is private, and a page calls it")

@@ -154,10 +154,15 @@ def call_macro(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Callable
     manifest = project.manifest
     adapter = FACTORY.lookup_adapter("sparksession")
 
-    def call(macro: str, variables: dict[str, Any] | None = None, **arguments: Any) -> Any:
+    def call(macro: str, variables: dict[str, Any] | None = None, context=None, **arguments: Any) -> Any:
         with patch.dict(adapter.config.cli_vars, variables or {}):  # as --vars gives them
             return adapter.execute_macro(
-                macro, macro_resolver=manifest, project="resequencer", kwargs=arguments
+                macro,
+                macro_resolver=manifest,
+                project="resequencer",
+                kwargs=arguments,
+                context_override=context,
             )
 
+    call.manifest = manifest
     return call

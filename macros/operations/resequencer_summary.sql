@@ -97,6 +97,6 @@
             'failed messages    resequencer show failure',
         ]) -%}
         {%- do compile_again() -%}
-        {%- for line in lines -%}{%- do print(line) -%}{%- endfor -%}
+        {%- for line in lines -%}{%- do print(printable(line)) -%}{%- endfor -%}
     {%- endif -%}
 {%- endmacro %}

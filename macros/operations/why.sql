@@ -23,10 +23,10 @@
             ) -%}
         {%- elif places | length > 1 -%}
             {%- set lines = [] -%}
-            {%- for place in places[:20] -%}{%- do lines.append(
+            {%- for place in places[:20] -%}{%- do lines.append(printable(
                 (' RULESET=' ~ place[0] if place[0] is not none else '') ~ (' SEQUENCE=' ~ place[1] if place[1] is not none else '')
                 or ' (a message without a ruleset or sequence)'
-            ) -%}{%- endfor -%}
+            )) -%}{%- endfor -%}
             {%- do exceptions.raise_compiler_error(
                 message_id ~ ' is a message id in ' ~ places | length ~ ' sequences. Fix: choose one with RULESET, SEQUENCE or both:\n'
                 ~ lines | join('\n')
@@ -80,6 +80,6 @@
                 row.settled_at | string if row.settled_at is not none else '', row.reason or '',
             )).rstrip()) -%}
         {%- endfor -%}
-        {%- for line in lines -%}{%- do print(line) -%}{%- endfor -%}
+        {%- for line in lines -%}{%- do print(printable(line)) -%}{%- endfor -%}
     {%- endif -%}
 {%- endmacro %}

@@ -1,0 +1,32 @@
+"""Macros that interpret or print what Spark returns."""
+
+from types import SimpleNamespace
+
+import pytest
+
+PLAN = "== Physical Plan ==\n"
+
+
+@pytest.mark.parametrize(
+    ("answer", "error"),
+    [
+        (f"{PLAN}*(1) Project [Error occurred AS a#1]\n+- Scan", None),
+        (f"{PLAN}AdaptiveSparkPlan isFinalPlan=false", None),
+        (f"{PLAN}HashAggregate(keys=[])", None),
+        ("Error occurred during query planning: \n[PATH_NOT_FOUND] a\nb", "[PATH_NOT_FOUND] a b"),
+        (f"{PLAN}org.apache.spark.sql.AnalysisException: [PATH_NOT_FOUND] a", "[PATH_NOT_FOUND] a"),
+        ("Access denied", "Access denied"),
+        ("", "Spark gave neither a plan nor a cause"),
+    ],
+)
+def test_only_a_plan_is_a_success(call_macro, answer, error):
+    table = SimpleNamespace(rows=[[line] for line in answer.split("\n")])
+    assert call_macro("query_error", context={"run_query": lambda _: table}, query="select 1") == error
+
+
+def test_control_characters_are_escaped(call_macro):
+    assert call_macro("printable", text="ä\x1b[2J\n\x9b") == r"ä\x1b[2J\n\x9b"
+
+
+def test_the_tag_release_selects_the_ordering_steps(call_macro):
+    assert "release" in call_macro.manifest.nodes["model.resequencer.int_resequencer__verdicts"].tags
