@@ -25,6 +25,9 @@
             ~ ' To read such a file anyway, give it a name that does not begin with part-',
         'hidden_partition': 'are not read, because a partition folder whose name begins with an underscore is hidden. To read them,'
         ' rename the folder',
+        'no_records': 'are not empty, but gave no record. If they should, check their format and compression, and land them again',
+        'forbidden': 'or folders are not read, because this user has no permission. Grant it, or begin their names with an underscore',
+        'misnamed': 'are not read, because their names are not UTF-8. Rename them',
         'unavailable': 'could not be fetched from their storage. They are tried again in the next run',
         'too_large': 'could not be read, and are too large to tell a broken file from a fault of the storage. They are tried again in'
         ' the next run:'

@@ -20,6 +20,8 @@
     ] if '.' ~ ending ~ ' ' not in asked -%}
         {%- do endings.append(ending) -%}
     {%- endfor -%}
+    {#- Spark looks at each listed file again. By then an upload may have been renamed. -#}
+    {%- set options = dict(lower_options(landing), ignoremissingfiles='true') -%}
     {%- set matched = sql_text('(?s)^' ~ place.glob ~ '(?=/|$)') -%}
     select
         file_path,
@@ -53,7 +55,7 @@
                 _metadata.file_path as file_path,
                 _metadata.file_size as file_size,
                 unix_micros(_metadata.file_modification_time) as file_modified_us
-            from {{ landing_relation('binaryFile', dict(landing, path=place.path)) }}
+            from {{ landing_relation('binaryFile', dict(landing, path=place.path, options=options)) }}
         ) as listed
     ) as found
     {%- if place.is_sink %}

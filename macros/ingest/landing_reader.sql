@@ -7,8 +7,8 @@
     {%- set file_options = ['pathglobfilter', 'modifiedbefore', 'modifiedafter', 'ignoremissingfiles', 'ignorecorruptfiles'] -%}
     {%- set text_options = ['linesep', 'encoding', 'wholetext'] -%}
     {%- set is_broken = (files or []) | selectattr('is_readable', 'defined') | rejectattr('is_readable') | list | length > 0 -%}
-    {#- At a fault, Hadoop drops up to this many bytes that it has already decompressed. -#}
-    {%- set options = ["ignoreCorruptFiles 'true'", "`io.file.buffer.size` '64'"] if is_broken else [] -%}
+    {%- set options = ["ignoreCorruptFiles 'true'"] if is_broken else [] -%}
+    {%- do options.append("`parquet.page.verify-checksum.enabled` 'true'") if format == 'parquet' -%}
     {#- Keep the columns that only some Parquet files have. -#}
     {%- if format == 'parquet' and 'mergeschema' not in (landing.options | map('lower') | list) -%}
         {%- do options.append("mergeSchema 'true'") -%}

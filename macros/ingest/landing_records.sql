@@ -17,7 +17,9 @@
             else columnar_records(landing, files, with_values) -%}
         {%- do return('select *, ' ~ no_fault ~ no_line ~ ' from (' ~ records ~ ') as rows_') -%}
     {%- endif -%}
-    {%- set by_sql, by_python = files | selectattr('reader', 'eq', 'sql') | list, files | selectattr('reader', 'eq', 'python') | list -%}
+    {#- SQL cannot tell a truncated file from one whose checksum has failed, so it takes no line of either. -#}
+    {%- set by_sql = files | selectattr('reader', 'eq', 'sql') | selectattr('is_readable') | list -%}
+    {%- set by_python = files | selectattr('reader', 'eq', 'python') | list -%}
     {%- set parts = [] -%}
     {%- if by_sql and landing.format == 'csv' -%}
         {%- do parts.extend(csv_records(landing, by_sql)) -%}

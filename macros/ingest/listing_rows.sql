@@ -10,7 +10,7 @@
     {%- set problem = query_error(query) -%}
     {%- if problem is none -%}
         {%- do return(run_query(query).rows) -%}
-    {%- elif 'PATH_NOT_FOUND' not in problem or (place.folder.scheme == 'file' and not place.is_glob) -%}
+    {%- elif 'PATH_NOT_FOUND' not in problem or (place.folder.scheme == 'file' and not place.is_glob and not place.obstacles.get('detour')) -%}
         {%- do setting_error(
             landing.setting, 'cannot be read: ' ~ problem, 'use an existing folder, file or glob, with options that Spark supports'
         ) -%}

@@ -20,6 +20,7 @@
     {%- set clock_us = ingest_clock() if files else 0 -%}
     {%- if landing.format not in ['kafka', 'table'] -%}
         {%- set files = with_readability(landing, with_plans(landing, files, existing, clock_us)) -%}
+        {%- do expect_records(landing, files, (newest or 0) + 1) -%}
         {%- do mark_untimed_files(landing, files) -%}
     {%- endif -%}
     {%- if files and landing.format != 'table' -%}

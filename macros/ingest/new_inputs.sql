@@ -18,6 +18,7 @@
             {%- set files = with_readability(
                 input, with_plans(input, new_landing_files(existing, input, 'nullif(place, 9223372036854775807)'))
             ) -%}
+            {%- do expect_records(input, files, number) -%}
             {%- for file in files -%}
                 {%- do file.update({'number': file.number + ns.count}) -%}
             {%- endfor -%}

@@ -83,6 +83,7 @@
             {%- do unread.setdefault(row.state, []).append(row.file_path) -%}
         {%- endif -%}
     {%- endfor -%}
-    {%- for reason, paths in unread.items() -%}{%- do _warn_of_unread_files(landing, reason, paths) -%}{%- endfor -%}
+    {%- do unread.update(forbidden=place.obstacles.get('forbidden'), misnamed=place.obstacles.get('misnamed')) -%}
+    {%- for reason, paths in unread.items() if paths -%}{%- do _warn_of_unread_files(landing, reason, paths) -%}{%- endfor -%}
     {%- do return(files) -%}
 {%- endmacro %}

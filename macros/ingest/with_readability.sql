@@ -48,7 +48,7 @@
     {%- for file in broken -%}
         {%- set outlet = 'resequencer__failure' if landing.setting == 'resequencer__landing' else 'resequencer__rejected_inputs' -%}
         {%- do exceptions.warn(
-            landing.setting ~ ': ' ~ file.path ~ ' cannot be read to its end. The records before the fault are loaded.'
+            landing.setting ~ ': ' ~ file.path ~ ' cannot be read to its end. Only records that are known to be intact are loaded.'
             ~ ' The file becomes a row of ' ~ outlet ~ ', which names the cause.'
         ) -%}
     {%- endfor -%}

@@ -12,6 +12,13 @@
         ) -%}
     {%- endfor -%}
     {%- set place = landing_place(landing) -%}
+    {#- Spark replaces the variable. The bundled adapter gives its own Java a locale. -#}
+    {%- if place.folder.scheme == 'file' and not place.obstacles
+        and run_query("select '${system:sun.jnu.encoding}'").rows[0][0] == 'ANSI_X3.4-1968' -%}
+        {%- do exceptions.warn(
+            landing.setting ~ ': Java has no locale, so it skips files whose names are not ASCII. Start Spark with LC_ALL=C.UTF-8.'
+        ) -%}
+    {%- endif -%}
     {#- Spark lists all files to check the options. A readable folder without options needs no check. -#}
     {%- set is_plain = place.folder.scheme == 'file' and not place.is_glob and not landing.options -%}
     {%- if is_plain and has_python() and adapter.is_local_folder(place.folder.path) -%}
@@ -28,7 +35,7 @@
                 landing.setting ~ '.path is ' ~ landing.path
                 ~ ', which matches nothing, and no file has been read from there yet. Check the path.'
             ) -%}
-        {%- elif not has_read -%}
+        {%- elif not has_read and not place.obstacles.get('detour') -%}
             {%- do setting_error(
                 landing.setting, 'cannot be read: ' ~ landing.path ~ ' does not exist', 'use an existing folder, file or glob'
             ) -%}

@@ -7,7 +7,8 @@
         enabled=var('resequencer__arrivals_relation', none) is none or var('resequencer__arrivals_cursor_by', none) is not none,
         pre_hook="{{ check_overwrite_mode() }}",
         post_hook=[
-            "{{ log_ingest() }}", "{{ compile_again() }}", "{{ forget_landing_tables() }}", "{{ tidy_arrivals(committed_ingest()) }}",
+            "{{ log_ingest() }}", "{{ forget_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ compile_again() }}",
+            "{{ tidy_arrivals(committed_ingest()) }}",
         ],
         tblproperties={
             'resequencer.format': stored_format() | string,

@@ -6,7 +6,9 @@
         full_refresh=false,
         enabled=var('resequencer__deliveries', none) is not none or var('resequencer__actions', none) is not none,
         pre_hook="{{ check_overwrite_mode() }}",
-        post_hook=["{{ compile_again() }}", "{{ forget_landing_tables() }}", "{{ tidy_inputs() }}"],
+        post_hook=[
+            "{{ forget_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ compile_again() }}", "{{ tidy_inputs() }}",
+        ],
         tblproperties={
             'delta.dataSkippingStatsColumns': 'intake',
             'delta.deletedFileRetentionDuration': version_retention(),

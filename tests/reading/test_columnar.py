@@ -61,3 +61,21 @@ def test_a_damaged_avro_header_has_a_schema_or_a_fault():
         data = damaged(whole, random.Random(seed))
         plan = survey(file_of(data), settings_of("avro"))
         assert plan.fault or (plan.schema and data.startswith(b"Obj\x01")), seed
+
+
+@pytest.mark.parametrize(
+    ("column", "value"),
+    [
+        (pa.array([{"a": [2**32 - 1]}], pa.struct({"a": pa.list_(pa.uint32())})), {"a": [2**32 - 1]}),
+        (pa.array([[("a", 2**64 - 1)]], pa.map_(pa.string(), pa.uint64())), [("a", 2**64 - 1)]),
+        (pa.array([b"0123456789abcdef"], pa.uuid()), b"0123456789abcdef"),
+        (pa.array(['{"a": 1}'], pa.json_()), '{"a": 1}'),
+        (pa.array([1], pa.time64("us")), None),
+    ],
+    ids=["nested", "map", "uuid", "json", "time"],
+)
+def test_nanoseconds_are_read_beside_every_type_that_spark_has(column, value):
+    out = BytesIO()
+    pq.write_table(pa.table({"at": pa.array([1], pa.timestamp("ns")), "other": column}), out)
+    plan = survey(file := file_of(out.getvalue()), settings_of("parquet"))
+    assert (plan.schema and next(parquet_rows(file, plan.schema))[0]["other"].as_py()) == value

@@ -48,7 +48,19 @@ def nanosecond_schema(file: File) -> str | None:
 
 
 def _as_in_spark(type_: Any) -> Any:
-    """The type that Spark's own Parquet reader gives a column."""
+    """The type that Spark's own Parquet reader gives a column. Raises ValueError if Spark has none."""
+    if pa.types.is_time(type_):
+        raise ValueError("Spark has no type for a time of day")
+    if isinstance(type_, pa.BaseExtensionType):
+        return _as_in_spark(type_.storage_type)
+    if pa.types.is_struct(type_):
+        return pa.struct([field.with_type(_as_in_spark(field.type)) for field in type_])
+    if pa.types.is_map(type_):
+        return pa.map_(_as_in_spark(type_.key_type), _as_in_spark(type_.item_type))
+    if pa.types.is_dictionary(type_):
+        return _as_in_spark(type_.value_type)
+    if hasattr(type_, "value_field"):
+        return pa.list_(_as_in_spark(type_.value_type))
     if type_ == pa.uint64():
         return pa.decimal128(20, 0)
     if pa.types.is_unsigned_integer(type_) or pa.types.is_duration(type_):
@@ -60,7 +72,7 @@ def parquet_rows(file: File, schema: str) -> Iterator[Any]:
     """Yield the rows as Arrow arrays of structs. Digits behind the microseconds are cut."""
     wanted = to_arrow_schema(StructType.fromJson(json.loads(schema)))
     with file.opened() as stream:
-        for batch in pq.ParquetFile(stream).iter_batches(batch_size=2000):
+        for batch in pq.ParquetFile(stream, page_checksum_verification=True).iter_batches(batch_size=2000):
             columns = [one.cast(field.type, safe=False) for one, field in zip(batch, wanted, strict=True)]
             yield pa.StructArray.from_arrays(columns, fields=list(wanted))
 

@@ -2,31 +2,34 @@
 
 from __future__ import annotations
 
-import bz2
 import codecs
-import gzip
 import io
 import re
 import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import chain
 from pathlib import Path
-from typing import Any, BinaryIO
+from typing import BinaryIO
 from urllib.parse import unquote, urlsplit
 
+from resequencer.reading.compression import Layer, compression_in, measure
 from resequencer.reading.model import Settings
 
 CHUNK_SIZE = 1 << 16
 UNDECODED = re.compile("[\ud800-\udfff]")
 """Stands in a text for a byte that its encoding does not have."""
 
-_COMPRESSIONS = {
-    "gzip": re.compile(rb"\x1f(?:\x8b|\Z)"),
-    "bzip2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)"),
+FRAMES = {
+    b"\xff\x06\0\0sNaP": "compressed with framed Snappy. Fix: compress it with gzip",
+    b"\x82SNAPPY\0": "compressed with snappy-java. Fix: compress it with gzip",
+    b"\x04\x22\x4d\x18": "compressed with framed LZ4. Fix: compress it with gzip",
 }
+"""Hadoop's codecs of the same file endings find no data in these formats, and report no error."""
 _NO_TEXT = {
+    **FRAMES,
     b"PK\x03\x04": "a zip archive or an Excel workbook. Fix: unpack it, or save it as CSV",
     b"\xd0\xcf\x11\xe0": "an Excel workbook or another Office file. Fix: save it as CSV",
     b"\xfd7zXZ\0": "compressed with xz. Fix: compress it with gzip",
@@ -87,6 +90,18 @@ class File:
         with self.opened() as stream:
             return _Listed(stream, self).read(16)
 
+    @cached_property
+    def layers(self) -> list[Layer]:
+        """The file's compressions, from the outside."""
+        compression = compression_of(self)
+        if compression is None:
+            return []
+        outer = measure(compression, self.chunks)
+        # Firehose may compress what CloudWatch Logs has compressed already.
+        if next(outer.unpack(self.chunks()), b"").startswith(b"\x1f\x8b"):
+            return [outer, measure("gzip", lambda: outer.unpack(self.chunks()))]
+        return [outer]
+
     def checksum(self) -> int:
         """Return the CRC-32 of the stored bytes."""
         checksum = 0
@@ -115,28 +130,21 @@ class _Listed(io.RawIOBase):
 
 def compression_of(file: File) -> str | None:
     """Return `gzip`, `bzip2` or None, by the file's first bytes."""
-    head = file.head()
-    return next((name for name, magic in _COMPRESSIONS.items() if magic.match(head)), None)
+    return compression_in(file.head())
 
 
 def unpacked(file: File, twice: bool = False) -> Iterator[bytes]:
-    """Yield the bytes without their compression. Raises BrokenFileError after all that can be read."""
-    compression = compression_of(file)
-    if compression is None:
-        yield from file.chunks()
-        return
-    with file.opened() as stream:
-        listed: Any = _Listed(stream, file)
-        packed = gzip.GzipFile(fileobj=listed) if compression == "gzip" else bz2.BZ2File(listed)
-        try:
-            # Firehose may compress what CloudWatch Logs has compressed already.
-            if twice and packed.peek(2).startswith(b"\x1f\x8b"):
-                packed = gzip.GzipFile(fileobj=packed, mode="rb")
-            # `read` would drop the bytes that it has unpacked when it meets a fault.
-            yield from iter(lambda: packed.read1(CHUNK_SIZE), b"")
-        except (EOFError, OSError, zlib.error) as error:
-            state = "truncated" if isinstance(error, EOFError) else "corrupt"
-            raise BrokenFileError(f"its {compression} data is {state}") from error
+    """Yield the bytes without their compression. Raises BrokenFileError after all intact bytes."""
+    chunks, layers = file.chunks(), file.layers[: 1 + twice]
+    for layer in layers:
+        chunks = layer.unpack(chunks)
+    try:
+        yield from chunks
+    except (EOFError, OSError, zlib.error) as error:
+        raise StorageError(f"{file.url} was replaced during the run. The next run reads it.") from error
+    for layer in layers:
+        if layer.fault:
+            raise BrokenFileError(layer.fault)
 
 
 def encoding_of(head: bytes, settings: Settings) -> str:

@@ -14,7 +14,7 @@ from typing import Literal
 
 from resequencer.reading import columnar
 from resequencer.reading.clean import clean_count
-from resequencer.reading.content import BrokenFileError, File, StorageError, decoded
+from resequencer.reading.content import FRAMES, BrokenFileError, File, StorageError, decoded
 from resequencer.reading.csv_records import layout_and_lines
 from resequencer.reading.csv_rows import NO_CLOSING_QUOTE
 from resequencer.reading.model import Record, Settings
@@ -106,7 +106,8 @@ def _is_text(file: File, settings: Settings) -> bool:
     """Whether the Python readers know the format, the compression and the line ends."""
     has_usual_lines = settings.options.get("linesep", "\n") in ("\n", "\r\n", "\r")
     is_known = settings.format == "text" or (settings.format in ("json", "csv") and has_usual_lines)
-    return is_known and file.path.suffix.lower() not in _CODECS_OF_SPARK
+    is_for_spark = file.path.suffix.lower() in _CODECS_OF_SPARK and not file.head().startswith(tuple(FRAMES))
+    return is_known and not is_for_spark
 
 
 def _plan_for_spark(file: File, settings: Settings, state: State) -> Plan:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import asdict
 from functools import partial
 from multiprocessing.context import SpawnContext
 from threading import local
@@ -27,6 +28,7 @@ from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
 from dbt.adapters.sparksession.session import compute_once, forget, session_settings, spark_session
 from dbt.adapters.sparksession.starting import start_early
 from dbt.adapters.sparksession.steps import PLANNED, RESOLVED, computed_once, nest_steps
+from resequencer.reading.folders import find_obstacles
 
 if TYPE_CHECKING:
     import agate
@@ -293,6 +295,11 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
     def is_local_folder(self, path: str) -> bool:
         """Whether Spark can read this folder of the local disk (landing.py)."""
         return landing.is_local_folder(self.config.credentials.server_side_parameters, path)
+
+    @available  # type: ignore[untyped-decorator]
+    def listing_obstacles(self, folder: str, pattern: str) -> dict[str, Any]:
+        """The entries that Spark cannot list (folders.py). Empty if this process cannot see the folder."""
+        return asdict(find_obstacles(folder, pattern)) if self.is_local_folder(folder) else {}
 
     @available  # type: ignore[untyped-decorator]
     def is_encoding(self, name: str) -> bool:

@@ -1,0 +1,84 @@
+"""Unpacks gzip and bzip2 data, and finds out how much of it can be trusted.
+
+A member's checksum follows its data. So a reader first measures the intact part, and then reads only that.
+"""
+
+from __future__ import annotations
+
+import bz2
+import re
+import zlib
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+_MAGIC = {"gzip": re.compile(rb"\x1f(?:\x8b|\Z)"), "bzip2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)")}
+_PIECE_SIZE = 1 << 16
+
+
+@dataclass(frozen=True)
+class Layer:
+    """One compression of a file."""
+
+    compression: str
+    intact_size: int
+    """The unpacked bytes of all sound members, and of a last one that is only truncated."""
+    fault: str | None
+
+    def unpack(self, chunks: Iterable[bytes]) -> Iterator[bytes]:
+        """Yield the intact bytes. Raises OSError, EOFError or zlib.error if the data has changed."""
+        left, pieces = self.intact_size, filter(None, _pieces(self.compression, chunks))
+        while left and (piece := next(pieces, b"")[:left]):
+            left -= len(piece)
+            yield piece
+
+
+def compression_in(head: bytes) -> str | None:
+    """Return `gzip`, `bzip2` or None, by the first bytes."""
+    return next((name for name, magic in _MAGIC.items() if magic.match(head)), None)
+
+
+def measure(compression: str, chunks: Callable[[], Iterable[bytes]]) -> Layer:
+    """Unpack all data once, to verify its checksums."""
+    size = verified = 0
+    try:
+        for piece in _pieces(compression, chunks()):
+            if piece is None:
+                verified = size
+            else:
+                size += len(piece)
+    except (EOFError, OSError, zlib.error) as error:
+        if isinstance(error, EOFError) and not (
+            compression == "gzip" and _has_trailer(chunks(), size - verified)
+        ):
+            return Layer(compression, size, f"its {compression} data is truncated")
+        return Layer(compression, verified, f"its {compression} data is corrupt")
+    return Layer(compression, size, None)
+
+
+def _has_trailer(chunks: Iterable[bytes], size: int) -> bool:
+    """Whether gzip data ends with about this unpacked size. Then it is damaged, and not truncated."""
+    tail = b""
+    for chunk in chunks:
+        tail = (tail + chunk)[-4:]
+    stated = int.from_bytes(tail, "little")
+    is_cut_in_trailer = tail[1:] == size.to_bytes(8, "little")[:3]
+    return stated > 0 and not is_cut_in_trailer and abs(stated - size % 2**32) < max(1 << 20, size // 50)
+
+
+def _pieces(compression: str, chunks: Iterable[bytes]) -> Iterator[bytes | None]:
+    """Unpacked bytes, and None after each member whose checksum is right."""
+    member: Any = None
+    for data in chunks:
+        # Zeros may pad a member.
+        while member or (data := data.lstrip(b"\0")):
+            member = member or (zlib.decompressobj(31) if compression == "gzip" else bz2.BZ2Decompressor())
+            yield (piece := member.decompress(data, _PIECE_SIZE))
+            data = member.unused_data if member.eof else getattr(member, "unconsumed_tail", b"")
+            if member.eof:
+                member = None
+                yield None
+            elif not piece and not data:
+                break
+    if member:
+        raise EOFError

@@ -1,0 +1,47 @@
+"""Damaged compressed files give only records that were written."""
+
+import bz2
+import gzip
+import random
+from functools import partial
+
+import pytest
+from tests.oracle.examples import TIMES
+from tests.reading.files import file_of, settings_of, taken
+
+from resequencer.reading.records import records_of
+
+LINES = [f"pay {number}" for number in random.Random(0).sample(range(10**6), 500)]
+TEXT = "".join(f"{line}\n" for line in LINES).encode()
+GZIP = partial(gzip.compress, mtime=0)
+
+
+def read(data):
+    records = list(records_of(file_of(bytes(data)), settings_of("text")))
+    return [one.text for one in records if not one.fault], [one.fault for one in records if one.fault]
+
+
+@pytest.mark.parametrize(("pack", "wrap"), [(GZIP, bytes), (bz2.compress, bytes), (GZIP, GZIP)])
+def test_a_flipped_bit_alters_no_record_and_spares_earlier_members(pack, wrap):
+    member, draw = pack(TEXT), random.Random(1)
+    for _ in range(300 * TIMES):
+        damaged = bytearray(member)
+        damaged[draw.randrange(len(member))] ^= 1 << draw.randrange(8)
+        texts, faults = read(wrap(member + damaged))
+        assert texts == LINES * 2 or (texts == LINES and faults)
+
+
+def test_a_truncated_member_keeps_its_first_records():
+    texts, (fault,) = read(GZIP(TEXT)[:1000])
+    assert texts == LINES[: max(len(texts), 100)]
+    assert "truncated" in fault
+
+
+@pytest.mark.parametrize("pack", [GZIP, bz2.compress])
+def test_large_and_padded_members_are_whole(pack):
+    assert read(pack(TEXT * 40) + bytes(70_000) + pack(b"") + pack(TEXT)) == (LINES * 41, [])
+
+
+def test_a_framed_snappy_file_is_a_failure():
+    _, (record,) = taken(b"\xff\x06\0\0sNaPpY\x01\x07\0\0abcd{}\n", settings_of("json"), name="a.snappy")
+    assert "framed Snappy" in record.fault
