@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import os
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -12,6 +13,7 @@ from unittest.mock import patch
 
 import pytest
 from dbt.adapters.factory import FACTORY
+from dbt_common.events.event_manager import EventManager
 from pyspark import SparkContext
 from tests.java import LONG_LIFE, PLANS_ONCE
 from tests.remembering import remember_what_texts_give
@@ -164,5 +166,20 @@ def call_macro(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Callable
                 context_override=context,
             )
 
-    call.manifest = manifest
+    @contextmanager
+    def connected():
+        """Lets macros query Spark. Yields what dbt logs meanwhile, at any level."""
+        project.start_spark()
+        logged = []
+        with (
+            patch.dict(FACTORY.adapters, sparksession=adapter),
+            patch.object(
+                EventManager, "fire_event", lambda _, event, *__, **___: logged.append(event.message())
+            ),
+            adapter.connection_named("macro"),
+        ):
+            adapter.cache.clear()
+            yield logged
+
+    call.manifest, call.connected = manifest, connected
     return call

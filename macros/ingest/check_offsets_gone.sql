@@ -17,8 +17,7 @@
         {%- elif not is_a_hole -%}
             {%- do exceptions.warn(
                 gone
-                ~ '. The run continues if compaction removed them. It stops if retention deleted them, even if they were only'
-                ' transaction markers.'
+                ~ '. The run continues if compaction or a transaction left the hole. It stops if retention deleted them.'
                 ~ ' To continue without them, set the option failOnDataLoss: false.'
             ) -%}
             {%- do run_query('select count(*) from ' ~ kafka_stretches(landing, [dict(range, first=start, next=range.first)])) -%}

@@ -14,5 +14,9 @@
         {%- do setting_error(landing.setting ~ '.options.startingTimestamp', 'is ' ~ since | tojson, 'use milliseconds since 1970') -%}
     {%- endif -%}
     {%- do options.update({'kafka.isolation.level': level}) -%}
+    {#- Kafka refuses a limit for a call that is below the limit for one request, which is 30 seconds by default. -#}
+    {%- if options.get('kafka.default.api.timeout.ms', '') | int(30000) < 30000 -%}
+        {%- do options.setdefault('kafka.request.timeout.ms', options['kafka.default.api.timeout.ms']) -%}
+    {%- endif -%}
     {%- do return(options) -%}
 {%- endmacro %}

@@ -2,7 +2,8 @@
     {#-
         The records of partition ranges (new_kafka_ranges) in the form of landing_records, with the offset as place. raw_record is the whole
         Kafka record. Its fields (record_json) are those of the value, if that is a JSON object. Kafka's own fields, and the canonical
-        columns that they supply, are added unless the value uses their names. A binary key or value is in base64.
+        columns that they supply, are added unless the value uses their names.
+        raw_record has base64 only for bytes that are not UTF-8. The fields have it always, except for a JSON value that no setting decodes.
         With key_type: arrival, the default arrived_at follows the offsets, whatever the producers' clocks say. It is the newest timestamp
         of the partition up to this record (before_us covers earlier runs), and at most the time of reading (which limits modified_us).
     -#}
@@ -11,9 +12,12 @@
         {%- do return(no_records()) -%}
     {%- endif -%}
     {%- set follows_offsets = has_mode('counts_arrivals') -%}
+    {%- set is_decoded = 'value_base64' in settings() | string | lower -%}
     {%- set own = kafka_fields() | list -%}
     {%- set fields = dict(
-        zip(own, own), sequence_id='key', body='value', properties='properties',
+        zip(own, own), sequence_id=_text_or_base64('key_bytes'), body=_text_or_base64('value_bytes'), properties='properties',
+        key_base64=_base64('key_bytes'), headers_base64='encoded_headers',
+        value_base64=_base64('value_bytes' if is_decoded else 'if(object is null, value_bytes, null)'),
         arrived_at='in_order_at' if follows_offsets else 'timestamp'
     ) -%}
     {%- set others = [] -%}
@@ -48,6 +52,8 @@
                     topic,
                     partition,
                     offset,
+                    key as key_bytes,
+                    value as value_bytes,
                     nullif(timestamp, timestamp_millis(-1)) as timestamp,
                     case when is_valid_utf8(cast(key as string)) then cast(key as string) end as key,
                     case when not is_valid_utf8(cast(key as string)) then base64(key) end as key_base64,
@@ -55,10 +61,12 @@
                     case when not is_valid_utf8(cast(value as string)) then base64(value) end as value_base64,
                     case when is_valid_utf8(cast(value as string)) then trim(both ' \t\r\n' from cast(value as string)) end as trimmed,
                     transform(headers, _header -> struct(_header.key as key, make_valid_utf8(cast(_header.value as string)) as value)) as headers,
+                    transform(headers, _header -> struct(_header.key as key, {{ _base64('_header.value') }} as value)) as encoded_headers,
+                    if(exists(headers, _header -> not is_valid_utf8(cast(_header.value as string))), encoded_headers, null) as headers_base64,
                     -- If several headers have the same name, the last one wins.
                     map_from_entries(transform(
                         filter(headers, (_header, _at) -> not exists(slice(headers, _at + 2, size(headers)), _later -> _later.key = _header.key)),
-                        _header -> struct(_header.key, make_valid_utf8(cast(_header.value as string)))
+                        _header -> struct(_header.key, {{ _text_or_base64('_header.value') }})
                     )) as properties
                 from {{ kafka_stretches(landing, ranges) }}
             ) as sent
@@ -72,4 +80,13 @@
         ) as times (file_path, before_us, modified_us) using (file_path)
         {%- endif %}
     ) as named
+{%- endmacro %}
+
+{% macro _text_or_base64(bytes) -%}
+    if(is_valid_utf8(cast({{ bytes }} as string)), cast({{ bytes }} as string), 'base64:' || {{ _base64(bytes) }})
+{%- endmacro %}
+
+{% macro _base64(bytes) -%}
+    {#- Spark breaks the text into lines. -#}
+    replace(base64({{ bytes }}), '\r\n')
 {%- endmacro %}

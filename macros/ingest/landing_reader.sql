@@ -15,7 +15,7 @@
     {%- endif -%}
     {%- for option in landing.options if option | lower not in ['recursivefilelookup', 'basepath'] -%}
         {%- if format == landing.format or option | lower in file_options or (format == 'text' and option | lower in text_options) -%}
-            {%- do options.append(option ~ ' ' ~ sql_text(landing.options[option])) -%}
+            {%- do options.append(option ~ ' ' ~ option_literal(landing, option, landing.options[option])) -%}
         {%- endif -%}
     {%- endfor -%}
     {#-

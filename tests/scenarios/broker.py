@@ -22,13 +22,19 @@ from resequencer.environment import broker_directory
 # Partition, key and value. A key or value is text, bytes or null.
 Record = tuple[int, Any, Any]
 
+LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
+# As it stands between the quotes of a JAAS setting.
+PASSWORD = r"hush'\\\"${x} %s;{{ é"
+
 PROPERTIES = """
+sasl.enabled.mechanisms=PLAIN
+listener.name.sasl_plaintext.plain.sasl.jaas.config={users}
 process.roles=broker,controller
 node.id=1
 controller.quorum.voters=1@127.0.0.1:{controller}
-listeners=PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller}
+listeners=PLAINTEXT://127.0.0.1:{port},SASL_PLAINTEXT://{guarded},CONTROLLER://127.0.0.1:{controller}
 controller.listener.names=CONTROLLER
-listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
+listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT
 log.dirs={home}/logs
 offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
@@ -76,6 +82,8 @@ class Broker:
     """A broker that runs."""
 
     servers: str
+    guarded: str
+    """The address that asks for the user `me` and PASSWORD."""
 
     def landing(self, **options: Any) -> dict[str, Any]:
         """`resequencer__landing` for topics of this broker."""
@@ -207,7 +215,9 @@ def broker_in(home: Path) -> Iterator[Broker]:
     """A broker that keeps its files in a folder."""
     port = free_port()
     properties = home / "server.properties"
-    properties.write_text(PROPERTIES.format(home=home, port=port, controller=free_port()))
+    guarded, users = f"127.0.0.1:{free_port()}", f'{LOGIN} user_me="{PASSWORD}";'.replace("\\", "\\\\")
+    text = PROPERTIES.format(home=home, port=port, controller=free_port(), guarded=guarded, users=users)
+    properties.write_text(text, encoding="latin-1")
     java = ["java", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", class_path()]
     subprocess.run(
         [*java, "kafka.tools.StorageTool", "format", "-t", "MkU3OEVBNTcwNTJENDM2Qk", "-c", str(properties)],
@@ -222,7 +232,7 @@ def broker_in(home: Path) -> Iterator[Broker]:
             assert is_alive, (home / "broker.log").read_text()
             assert time.monotonic() < deadline
             time.sleep(0.2)
-        with closing(Broker(f"127.0.0.1:{port}")) as broker:
+        with closing(Broker(f"127.0.0.1:{port}", guarded)) as broker:
             yield broker
     finally:
         process.terminate()

@@ -9,6 +9,7 @@ import signal
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from traceback import format_exception
 from typing import Any
 
 import pytest
@@ -16,7 +17,7 @@ from dbt.adapters.factory import FACTORY
 from dbt_common.exceptions import CompilationError
 from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
-from tests.scenarios.broker import Broker, Record, broker_in
+from tests.scenarios.broker import LOGIN, PASSWORD, Broker, Record, broker_in
 from tests.scenarios.process import ProcessProject, left_running, wait_for
 from tests.scenarios.project import Project, failure_text
 from tests.scenarios.test_processors import wait_until
@@ -115,10 +116,10 @@ def test_what_a_record_is_and_when_it_arrives(project: Project, broker: Broker) 
         "rulesets": [{"name": "all", "key_type": "arrival"}],
         "columns": {
             "message_id": "offset",
-            "message_type": "coalesce(key_base64, value_base64, headers[0].value, `timestamp`)",
+            "message_type": "concat_ws(' ', key_base64, headers[0].value, coalesce(headers_base64[3].value, value_base64))",
         },
     }
-    headers = [("kind", b"first"), ("trace", None), ("kind", b"last")]
+    headers = [("kind", b"first"), ("trace", None), ("kind", b"last"), ("span", b"\x80")]
     broker.send("kinds", (0, "k0", '{"sequence_id": "own", "body": "b", "Value": 7}'), headers=headers)
     broker.send(
         "kinds",
@@ -157,20 +158,21 @@ def test_what_a_record_is_and_when_it_arrives(project: Project, broker: Broker) 
         for row in rows
     }
     assert found == {
-        "0": ("own", "b", {"kind": "last", "trace": None}),
+        "0": ("own", "b", {"kind": "last", "trace": None, "span": "base64:gA=="}),
         "1": ("k1", None, None),
         "2": ("k2", "plain", None),
         "3": ("k3", " \n{ }\n", None),
         "5": ("k5", "[1]", None),
-        "7": ("k7", None, None),
+        "6": ("base64:/w==", "k6", None),
+        "7": ("k7", "base64:/gA=", None),
         "99": ("k9", None, {"kind": "own"}),
     }
     types = {row["message_id"]: row["message_type"] for row in rows}
-    assert (types["0"], types["7"]) == ("first", "/gA=")
+    assert (types["0"], types["2"], types["7"]) == ("azA= first gA==", "azI= cGxhaW4=", "azc= /gA=")
     assert all(row["arrived_at"] is not None for row in rows)
     failed = project.query("select reason, raw_record from {s}.resequencer__failure order by raw_record")
     assert [(row["reason"], '"offset":' + row["raw_record"].split('"offset":')[1][:1]) for row in failed] == [
-        ("undecodable", '"offset":4'), ("missing_sequence_id", '"offset":6'), ("missing_sequence_id", '"offset":8'),
+        ("undecodable", '"offset":4'), ("missing_sequence_id", '"offset":8'),
     ]  # fmt: skip
 
 
@@ -199,6 +201,7 @@ def test_holes_and_deleted_topics_stop_no_run_but_lost_records_do(
     take_in(project)
 
     broker.delete(gone)
+    broker.delete_before(marked, 0, 2)  # the marker after the last record is no loss
     broker.send_in_transaction(marked, (0, "a", "aborted"), commits=False)
     broker.send_in_transaction(marked, (0, "a", "second"))
     broker.send(marked, (1, "b", "in time"), *[(2, "c", "later")] * 3)
@@ -267,6 +270,32 @@ def test_wrong_options_are_named(project: Project, broker: Broker, call_macro: C
             landing = {"setting": "resequencer__landing", **broker.landing(**options)}
             with pytest.raises(CompilationError, match=f"(?s)resequencer__landing.*{words}"):
                 call_macro("new_kafka_ranges", arrivals=None, landing=landing)
+
+
+@pytest.mark.parametrize("is_valid", [True, False])
+def test_a_password_reaches_the_broker_and_no_log(project, broker, call_macro, way, is_valid):
+    topic = f"guarded-{way}-{is_valid}"
+    broker.create(topic, 1)
+    broker.send(topic, (0, "a", "b"))
+    password = PASSWORD if is_valid else 'a" hush "b'
+    options = {
+        "subscribe": topic,
+        "kafka.bootstrap.servers": broker.guarded,
+        "kafka.security.protocol": "SASL_PLAINTEXT",
+        "kafka.sasl.mechanism": "PLAIN",
+        "kafka.sasl.jaas.config": f'{LOGIN} username="me" password="{password}";',
+        "kafka.default.api.timeout.ms": 20000,
+    }
+    landing = {"setting": "resequencer__landing", "format": "kafka", "options": options}
+    with call_macro.connected() as logged:
+        if is_valid:
+            assert call_macro("new_kafka_ranges", arrivals=None, landing=landing)[0]["next"] == 1
+            assert "using kafka" in str(logged)
+        else:
+            with pytest.raises(CompilationError, match="cannot be read") as raised:
+                call_macro("new_kafka_ranges", arrivals=None, landing=landing)
+            logged.extend(format_exception(raised.value))
+    assert "hush" not in str(logged)
 
 
 # The first kill comes while records are taken in, and every other one while they are decided.

@@ -3,10 +3,13 @@
 import os
 import subprocess
 from pathlib import Path
+from traceback import format_exception
 from unittest.mock import MagicMock, patch
 
 import pyspark
 import pytest
+from dbt_common.exceptions import DbtRuntimeError
+from tests.adapter.spark_home import free_port
 
 from dbt.adapters.sparksession import session
 
@@ -98,3 +101,12 @@ def test_java_reads_file_names_as_utf_8_without_a_locale(start, locale):
 def test_only_a_local_spark_is_bound_to_loopback(start, master, is_private):
     options = start({"spark.master": master} if master else {})["spark.driver.extraJavaOptions"]
     assert ("bindAddress=127.0.0.1" in options, "authenticate=true" in options) == (is_private, is_private)
+
+
+@pytest.mark.parametrize(
+    "rest", ["/;token=hush", ";token=hush", "/;token=hush==", "/;token=a@hush;user_id=b"]
+)
+def test_an_error_about_a_server_hides_its_token(rest):
+    with pytest.raises(DbtRuntimeError, match="Spark Connect") as raised:
+        session.spark_session({"spark.remote": f"sc://127.0.0.1:{free_port()}{rest}"})
+    assert "hush" not in "".join(format_exception(raised.value))

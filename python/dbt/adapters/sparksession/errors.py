@@ -70,10 +70,23 @@ def lake_in_use() -> DbtRuntimeError:
     )
 
 
+def _address(remote: str) -> str:
+    """A Spark Connect URL without its login and its parameters, which may hold a token."""
+    return re.sub(r"(?s)/?[?#].*", "", re.sub(r"(?s)(?<=//)[^;]*@|/?;.*", "", remote))
+
+
+def invalid_remote() -> DbtRuntimeError:
+    """Return the error for a wrong Spark Connect URL. pyspark's own message would show its token."""
+    return DbtRuntimeError(
+        "The Spark Connect URL (spark.remote) is not valid.\n"
+        "Fix: write it as sc://host:port/;name=value, and percent-encode special characters in the values."
+    )
+
+
 def server_unreachable(remote: str, reason: object) -> DbtRuntimeError:
     """Return the error for a Spark Connect server that does not answer."""
     return DbtRuntimeError(
-        f"The Spark Connect server at {remote} cannot be reached ({reason}).\n"
+        f"The Spark Connect server at {_address(remote)} cannot be reached ({reason}).\n"
         "Fix: start it or correct RESEQUENCER_SPARK_REMOTE (sc://host:port), and run again: nothing is lost."
     )
 
@@ -125,7 +138,7 @@ def _has_no_room() -> bool:
 def disk_full(remote: str | None) -> DbtRuntimeError:
     """Return the error for a full disk."""
     home = os.environ.get("RESEQUENCER_HOME", ".resequencer")
-    place = f"Spark Connect server at {remote}" if remote else f"lake at RESEQUENCER_HOME ({home})"
+    place = f"Spark Connect server at {_address(remote)}" if remote else f"lake at RESEQUENCER_HOME ({home})"
     return DbtRuntimeError(
         f"The disk is full: the {place} could not write any more.\n"
         "Fix: free some space or raise the quota, and run again: nothing is lost."
@@ -188,6 +201,8 @@ def as_dbt_error(error: Exception, remote: str | None = None) -> DbtBaseExceptio
     raised = error.__cause__ if isinstance(error.__cause__, PySparkException) else error
     # Some causes appear only in the Java stack trace, at the end of a long chain of causes.
     everything = f"{raised}{getattr(raised, '_stackTrace', '')}"
+    if "[INVALID_CONNECT_URL]" in everything:
+        return invalid_remote()
     if _METASTORE_LOCKED in everything:
         return lake_in_use()
     if _DISK_FULL.search(everything) or (not remote and _has_no_room()):

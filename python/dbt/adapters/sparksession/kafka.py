@@ -59,7 +59,7 @@ def list_partitions(jvm: Any, options: Mapping[str, str], topics: Sequence[str] 
         finally:
             admin.close(jvm.java.time.Duration.ZERO)
     except Py4JJavaError as error:
-        raise KafkaError(_root_cause(error).toString()) from error
+        raise KafkaError(_without_secrets(_root_cause(error))) from None
     except PySparkException as error:  # pyspark converts some of Java's exceptions
         raise KafkaError(str(error)) from error
 
@@ -129,6 +129,16 @@ def _with_offsets(
         )
         for key in partitions
     ]
+
+
+def _without_secrets(cause: Any) -> str:
+    """A Java exception as text. The parser of JAAS settings quotes parts of a password that it misreads."""
+    if any(frame.getClassName().endswith(".JaasConfig") for frame in cause.getStackTrace()):
+        return (
+            "kafka.sasl.jaas.config is not valid. Put values in double quotes, write a backslash before"
+            " each quote or backslash in them, and end with a semicolon"
+        )
+    return str(cause.toString())
 
 
 def _root_cause(error: Py4JJavaError) -> Any:

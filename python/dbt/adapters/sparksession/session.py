@@ -27,7 +27,7 @@ from pyspark.sql import DataFrame, SparkSession
 from pyspark.sql.classic.dataframe import DataFrame as ClassicDataFrame
 from pyspark.sql.conf import RuntimeConfig
 
-from dbt.adapters.sparksession.errors import lake_in_use, server_unreachable
+from dbt.adapters.sparksession.errors import invalid_remote, lake_in_use, server_unreachable
 from dbt.adapters.sparksession.java_options import class_list, is_local, with_java_options
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
 from dbt.adapters.sparksession.scratch import CHECKPOINT_DIR, LOCAL_DIR, create_scratch
@@ -345,10 +345,15 @@ def _leave_server(session: SparkSession, remote: str) -> None:
 def _check_reachable(remote: str) -> None:
     if not remote.startswith("sc://"):
         return
-    address = urlsplit(remote)
     try:
-        port = address.port or _DEFAULT_CONNECT_PORT
-        socket.create_connection((address.hostname or "localhost", port), _CONNECT_SECONDS).close()
+        address = urlsplit(remote)
+        host, port = address.hostname or "localhost", address.port or _DEFAULT_CONNECT_PORT
+    except ValueError:
+        raise invalid_remote() from None
+    if ";" in host or any(part.count("=") != 1 for part in address.path.split(";")[1:] if part):
+        raise invalid_remote()
+    try:
+        socket.create_connection((host, port), _CONNECT_SECONDS).close()
     except (OSError, ValueError) as error:
         raise server_unreachable(remote, error) from error
 
