@@ -34,6 +34,11 @@ PIP := $(BIN)/python -m pip --disable-pip-version-check
 INSTALL = { ! $(PIP) config list | grep -q index && $(BIN)/uv pip install --quiet --python $(BIN)/python $(1); } \
 	|| $(PIP) install --quiet --no-compile $(1)
 
+# The commands in the environment of a copied or moved clone still start the original's Python.
+if_moved = $(shell [ ! -f $(BIN)/$(1) ] || grep -qF "$$(cd $(BIN) && pwd -P)/python" $(BIN)/$(1) || echo --force-reinstall)
+MOVED := $(call if_moved,resequencer)
+.PHONY: $(if $(MOVED),$(READY))
+
 # Changed requirements are installed into the existing environment. Creating it again with another Python would break it.
 $(READY): requirements.txt pyproject.toml
 	@if ! $(BIN)/python -m pip --version >/dev/null 2>&1; then \
@@ -49,13 +54,14 @@ $(READY): requirements.txt pyproject.toml
 		echo "Setting up $(VENV) with $$("$$found" --version); the first time this takes a minute or two ..."; \
 		"$$found" -m venv $(VENV); \
 	fi
+	@$(if $(MOVED),$(BIN)/python -m venv $(VENV))
 	@sed -n '/^uv==/,/# via/p' requirements.txt > $(VENV)/uv.txt && $(PIP) install --quiet --require-hashes -r $(VENV)/uv.txt
-	@$(call INSTALL,--require-hashes -r requirements.txt)
-	@$(call INSTALL,--no-deps --no-build-isolation -e .)
+	@$(call INSTALL,$(MOVED) --require-hashes -r requirements.txt)
+	@$(call INSTALL,$(MOVED) --no-deps --no-build-isolation -e .)
 	@touch $@
 
 $(TOOLS_READY): $(READY) requirements-dev.txt
-	@$(call INSTALL,--require-hashes -r requirements-dev.txt)
+	@$(call INSTALL,$(call if_moved,pytest) --require-hashes -r requirements-dev.txt)
 	@touch $@
 
 run: installed ## Order the new messages (by default the bundled sample), run the data tests and print a summary.

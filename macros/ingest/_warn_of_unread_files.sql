@@ -14,6 +14,7 @@
         ' bypassed as a duplicate.'
             ~ ' Have their writer use a name such as x.tmp until it has finished',
         'replaced': 'have been replaced, and are read as new files',
+        'moved': 'were read before their folder was copied or moved, and those records are not read again',
         'untimed': 'have no arrived_at, so their records arrive at the modification time of the file. To use a field, set'
         ' resequencer__columns.arrived_at',
         'below': 'are in subfolders and are not read. If they are an archive, begin the name of the subfolder with an underscore:'
@@ -35,6 +36,6 @@
     } -%}
     {%- set more = ' and ' ~ (paths | length - 20) ~ " more, which dbt's log file names" if paths | length > 20 else '' -%}
     {%- set text = landing.setting ~ ': these files ' ~ texts[reason] ~ '. Files: ' ~ paths[:20] | join(', ') ~ more -%}
-    {%- do log(text, info=true) if reason in ['unfinished', 'waiting', 'replaced', 'untimed'] else exceptions.warn(text) -%}
+    {%- do log(text, info=true) if reason in ['unfinished', 'waiting', 'replaced', 'moved', 'untimed'] else exceptions.warn(text) -%}
     {%- do log(landing.setting ~ ': further files (' ~ reason ~ '): ' ~ paths[20:] | join(', ')) if more -%}
 {%- endmacro %}

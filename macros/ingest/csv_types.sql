@@ -19,7 +19,8 @@
     ) -%}
     {#- A column without any value is text. -#}
     {%- set fields = {} -%}
-    {%- for group in csv_groups(landing, files | selectattr('reader', 'eq', 'sql') | list) + files | map(attribute='plan') | list -%}
+    {%- set by_sql = files | selectattr('reader', 'eq', 'sql') | selectattr('is_readable') | list -%}
+    {%- for group in csv_groups(landing, by_sql) + files | map(attribute='plan') | list -%}
         {%- for name in group.get('names') or [] -%}{%- do fields.update({name: 'string'}) -%}{%- endfor -%}
     {%- endfor -%}
     {%- for row in found.rows -%}{%- do fields.update({row[0]: row[1]}) -%}{%- endfor -%}

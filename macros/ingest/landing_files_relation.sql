@@ -11,7 +11,7 @@
         {%- do rows.append([
             file.number, sql_text(file.path), file.size, file.modified_us, file.is_readable | lower,
             'null' if file.next | default(none) is none else file.next,
-            (2 * file.known.versions - 1) * 2 ** 32 if file.get('known') is mapping else 0,
+            (2 * file.known.versions - 1) * 2 ** 32 if file.get('known') is mapping and file.known.versions else 0,
             file.get('is_untimed', false) | lower, sql_text(tojson(file.plan.state)) if file.get('plan') else 'null',
         ] | join(', ')) -%}
     {%- endfor -%}

@@ -6,7 +6,8 @@
           glob        a glob that matches this path alone
           has_colon   its path has a colon
           partitions  {name: text or none} of its partition folders, for Parquet
-          known       of a file that was read before: {versions, intake, state, is_same}, from its newest manifest row
+          known       of a file that was read before: {versions, intake, state, is_same, is_moved}, from its newest manifest row.
+                      is_moved: that row has the path that the file had before its folder was copied or moved
           place       landing_place, with may_glob (no path there has a colon, beside which Hadoop resolves no glob)
                       and has_others (some files there are not to be read)
     -#}
@@ -16,6 +17,14 @@
     {%- set place = landing_place(landing) -%}
     {%- set follows = not landing.read_once and has_python() and manifest is not none
         and (flags.WHICH in ['run', 'build'] or has_read_state(manifest)) -%}
+    {%- set listing -%}
+        select
+            *,
+            decoded rlike '(?s)^[^:]+:(?://[^/]*)?+.*:' as has_colon,
+            max(decoded rlike '(?s)^[^:]+:(?://[^/]*)?+.*:') over () as any_colon,
+            max(state <> 'visible') over () as has_others
+        from ({{ landing_listing(landing, place) }})
+    {%- endset -%}
     {%- set query -%}
         select
             listing.file_path,
@@ -30,40 +39,21 @@
             state,
             null as as_known
             {%- else %}
-            if(known.file_path is null or newest.read_state is not null, state, 'changed') as state,
+            if(own is null or newest.read_state is not null, state, 'changed') as state,
             case
-                when newest.read_state is not null then to_json(named_struct(
-                    'versions', known.versions, 'intake', newest.intake, 'state', newest.read_state,
-                    'is_same', newest.file_size = listing.file_size and newest.modified_us = file_modified_us
+                when newest is not null then to_json(named_struct(
+                    'versions', coalesce(own.versions, 0), 'intake', newest.intake, 'state', newest.read_state,
+                    'is_same', newest = own and newest.file_size = listing.file_size and newest.modified_us = file_modified_us,
+                    'is_moved', newest.file_path <> listing.file_path
                 ))
             end as as_known
             {%- endif %}
-        from (
-            select
-                *,
-                decoded rlike '(?s)^[^:]+:(?://[^/]*)?+.*:' as has_colon,
-                max(decoded rlike '(?s)^[^:]+:(?://[^/]*)?+.*:') over () as any_colon,
-                max(state <> 'visible') over () as has_others
-            from ({{ landing_listing(landing, place) }})
-        ) as listing
-        {%- if manifest is not none %}
-        left join (
-            select
-                file_path,
-                count(*) as versions,
-                max(struct(intake, file_size, {{ modified_us }} as modified_us,
-                    {{ 'read_state' if follows else 'cast(null as string)' }} as read_state)) as newest
-            from {{ manifest }}
-            where kind = 'file'
-            group by file_path
-        ) as known
-            on listing.file_path = known.file_path
-        {%- endif %}
+        from ({{ listing if manifest is none else _with_earlier_reads(listing, landing, place, manifest, modified_us, follows) }}) as listing
         where state <> 'hidden'
         {%- if manifest is not none %}
             and (
-                known.file_path is null or newest.file_size <> listing.file_size or newest.modified_us <> file_modified_us
-                or get_json_object(newest.read_state, '$.waits') = 'true'
+                own is null or own.file_size <> listing.file_size or own.modified_us <> file_modified_us
+                or get_json_object(own.read_state, '$.waits') = 'true'
             )
         {%- endif %}
         order by listing.file_path
@@ -86,4 +76,52 @@
     {%- do unread.update(forbidden=place.obstacles.get('forbidden'), misnamed=place.obstacles.get('misnamed')) -%}
     {%- for reason, paths in unread.items() if paths -%}{%- do _warn_of_unread_files(landing, reason, paths) -%}{%- endfor -%}
     {%- do return(files) -%}
+{%- endmacro %}
+
+{% macro _with_earlier_reads(listing, landing, place, manifest, modified_us, follows) -%}
+    {#-
+        A listing with two more columns: `own` is the newest manifest row of the file's path, and `newest` the row to continue from.
+
+        The manifest has absolute paths. After a copy or a move, a file is recognized by the end of its path, from the anchor on. The anchor
+        is the landing folder's path within the project, or else that folder's name. Python then compares the checksum. If none is stored,
+        the size must be equal, and outside the project the modification time too.
+    -#}
+    {%- set folder, project = place.folder.path, _qualified_folder(landing, '').path -%}
+    {%- set is_inside = folder.startswith(project ~ '/') and project != '' -%}
+    {%- set moves_along = is_inside or not modules.re.match('/|[\\w+.-]+:/', landing.path) -%}
+    {%- set base = project if is_inside or folder == project else folder.rsplit('/', 1)[0] -%}
+    {%- set scheme = "'^[^:]+:(?://[^/]*)?'" %}
+    select
+        listing.*,
+        get(filter(reads, one -> one.file_path = listing.file_path), 0) as own,
+        array_max(filter(reads, one -> case
+            when one.file_path = listing.file_path then true
+            when own is not null then {{ moves_along | lower }} and one.read_state is not null
+            else one.read_state is not null
+                or (one.file_size = listing.file_size and ({{ moves_along | lower }} or one.modified_us = file_modified_us))
+        end)) as newest
+    from ({{ listing }}) as listing
+    left join (
+        select
+            path_now,
+            collect_list(struct(newest.*, file_path, versions)) as reads
+        from (
+            select
+                file_path,
+                regexp_replace({{ decoded_path('file_path') }}, {{ scheme }}, '') as path_then,
+                count(*) as versions,
+                max(struct(intake, file_size, {{ modified_us }} as modified_us,
+                    {{ 'read_state' if follows else 'cast(null as string)' }} as read_state)) as newest
+            from {{ manifest }}
+            where kind = 'file'
+            group by file_path
+        )
+        -- Another folder under the same base is another input, and not an earlier location.
+        lateral view explode(if(startswith(path_then, {{ sql_text((base or folder) ~ '/') }}), array(path_then), filter(
+            transform(split(path_then, '/'), (_name, _at) -> {{ sql_text(base ~ '/') }} || substring_index(path_then, '/', -_at)),
+            _path -> startswith(_path, {{ sql_text(folder) }})
+        ) || array(path_then))) paths as path_now
+        group by path_now
+    ) as known
+        on regexp_replace(listing.decoded, {{ scheme }}, '') = known.path_now
 {%- endmacro %}

@@ -8,12 +8,15 @@
     {%- set surveyed, kept, told = [], [], {} -%}
     {%- set now_us = modules.datetime.datetime.now().timestamp() * 10 ** 6 -%}
     {%- for file in files -%}
-        {%- set before = fromjson(file.known.state) if file.known else none -%}
+        {%- set before = fromjson(file.known.state) if file.known and file.known.get('state') else none -%}
         {#- A fixed clock before the file's time would never get an hour past it. -#}
         {%- set age_us = (clock_us if clock_us >= file.modified_us | int else now_us) - file.modified_us | int -%}
         {%- set may_wait = age_us < 3600 * 10 ** 6 -%}
         {%- set is_surveyed = has_python() and (file.place.folder.scheme == 'file' or file.size | int <= 128 * 1024 * 1024) -%}
-        {%- if before and (not is_surveyed or (file.known.is_same and may_wait)) -%}
+        {%- if file.known and not before -%}
+            {%- do kept.append(dict(file, reader='nobody', plan={})) -%}
+            {%- do told.setdefault('moved', []).append(file.path) -%}
+        {%- elif before and not file.known.is_moved and (not is_surveyed or (file.known.is_same and may_wait)) -%}
             {%- do told.setdefault('waiting' if is_surveyed else 'changed', []).append(file.path) -%}
         {%- elif is_surveyed -%}
             {%- do surveyed.append(dict(file, before=_with_stored_count(landing, manifest, file, before), may_wait=may_wait)) -%}
@@ -33,9 +36,11 @@
         {%- else -%}
             {%- do file.update({'reader': plan.reader, 'plan': plan}) -%}
             {%- do kept.append(file) -%}
+            {%- set is_moved = file.known and file.known.is_moved -%}
             {%- do by_schema.setdefault(plan.schema, []).append(file) if plan.reader == 'python' -%}
             {%- do told.setdefault('waiting', []).append(file.path) if plan.state.waits -%}
-            {%- do told.setdefault('replaced', []).append(file.path) if plan.is_replaced -%}
+            {%- do told.setdefault('replaced', []).append(file.path) if plan.is_replaced and not is_moved -%}
+            {%- do told.setdefault('moved', []).append(file.path) if is_moved and not plan.is_replaced -%}
             {%- do told.setdefault('continued', []).append(file.path) if plan.is_continued -%}
         {%- endif -%}
     {%- endfor -%}

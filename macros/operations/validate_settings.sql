@@ -19,6 +19,7 @@
     {%- endif -%}
     {%- if execute -%}
         {%- do check_file_format() -%}
+        {%- do check_lake_location() -%}
         {%- do compile_if_worthwhile(0) -%}
         {%- set writes = flags.WHICH in ['run', 'build'] -%}
         {%- do register_stored_tables() if writes -%}

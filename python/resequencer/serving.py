@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import socket
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -49,10 +50,14 @@ class Server:
 def running_server(home: Path) -> Server | None:
     """The lake's server, if it runs and was started in this folder. A killed server leaves its file."""
     try:
-        server = Server(**json.loads((home / _FILE).read_text(encoding="utf-8")))
+        fields = json.loads((home / _FILE).read_text(encoding="utf-8"))
+        # A copy of a served lake has the file of the original.
+        if fields.pop("home", None) != str(home.resolve()):
+            return None
+        server = Server(**fields)
         os.kill(server.pid, 0)
         socket.create_connection(("127.0.0.1", server.port), timeout=2).close()
-    except (OSError, ValueError, TypeError):
+    except (OSError, ValueError, TypeError, AttributeError):
         return None
     return server if server.folder == str(Path.cwd()) else None
 
@@ -60,8 +65,10 @@ def running_server(home: Path) -> Server | None:
 @contextmanager
 def announced(home: Path, server: Server) -> Iterator[None]:
     """A context in which the lake has the server's file. Only this user can read it."""
+    if (home / _FILE).exists() and not re.match(rb'\{"pid": \d+, "port": ', (home / _FILE).read_bytes()):
+        raise FileExistsError(f"{home / _FILE} was not written by resequencer serve. Move it elsewhere.")
     with NamedTemporaryFile("w", encoding="utf-8", dir=home, delete=False) as file:
-        json.dump(asdict(server), file)
+        json.dump({**asdict(server), "home": str(home.resolve())}, file)
     Path(file.name).replace(home / _FILE)
     try:
         yield

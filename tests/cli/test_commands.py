@@ -165,6 +165,9 @@ def test_only_a_live_server_of_this_folder_is_used(tmp_path):
         with announced(tmp_path, server):
             assert running_server(tmp_path) == server
             assert (tmp_path / "server.json").stat().st_mode & 0o077 == 0
+            (tmp_path / "copy").mkdir()
+            (tmp_path / "copy/server.json").write_bytes((tmp_path / "server.json").read_bytes())
+            assert running_server(tmp_path / "copy") is None
             listener.close()
             assert running_server(tmp_path) is None
 

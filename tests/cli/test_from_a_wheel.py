@@ -3,6 +3,7 @@
 import json
 import os
 import shlex
+import shutil
 import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
@@ -26,7 +27,7 @@ class User:
     """Types commands in a project folder."""
 
     def __init__(self, folder, installed):
-        self.folder = folder
+        self.folder, self.installed = folder, installed
         kept = {name: value for name, value in os.environ.items() if not name.startswith("RESEQUENCER_")}
         self.environment = kept | {
             "PATH": os.pathsep.join([str(installed / "bin"), str(Path(sys.executable).parent), kept["PATH"]]),
@@ -72,6 +73,7 @@ def user(tmp_path_factory):
     with user.start("resequencer serve", start_new_session=True) as server:
         try:
             assert "is ready" in wait_for(server, "is ready")
+            user.server = server
             user.before_the_run = user("resequencer status", code=2)
             count_runs()
             user.first_run = user(run)
@@ -169,3 +171,30 @@ def test_the_server_needs_its_token(user):
     with grpc.insecure_channel(f"127.0.0.1:{port}") as channel, pytest.raises(grpc.RpcError) as refused:
         channel.unary_unary("/spark.connect.SparkConnectService/Config")(b"", timeout=60)
     assert refused.value.code() == grpc.StatusCode.UNAUTHENTICATED
+
+
+def test_spark_listens_on_loopback_only(user):
+    listed = subprocess.check_output(["pgrep", "-g", str(user.server.pid), "java"], text=True)
+    sockets = {
+        os.path.realpath(file).rpartition(":")[2] for file in Path(f"/proc/{int(listed)}/fd").iterdir()
+    }
+    rows = [line.split() for file in Path("/proc/net").glob("tcp*") for line in file.read_text().splitlines()]
+    hosts = [row[1].partition(":")[0][-8:] for row in rows if row[3] == "0A" and f"[{row[9]}]" in sockets]
+    assert len(hosts) >= 3
+    assert set(hosts) == {"0100007F"}
+
+
+def test_a_copy_and_its_original_each_get_their_own_result(user, tmp_path):
+    """The copy has new file times, as after `cp -r`. This test changes the lake, so it comes last."""
+    copy = User(tmp_path / "a copy 100% ä", user.installed)
+    shutil.copytree(user.folder, copy.folder, symlinks=True, copy_function=shutil.copy)
+    header = (user.folder / "in/monday.csv").read_text().splitlines()[0]
+    for one, name in ((copy, "of-copy"), (user, "of-original")):
+        missing = "".join(f"{name}-{number};order-8;{number};2026-01-31 13:00:00;\n" for number in (2, 3))
+        (one.folder / f"in/{name}.csv").write_text(f"{header}\n{missing}")
+        count_runs()
+        printed = one("dbt run --select resequencer__arrivals resequencer__ledger")
+        assert "batch 2: 2 arrived: 3 released, 0 bypassed" in printed
+    for one, name in ((copy, "of-copy"), (user, "of-original")):
+        (released,) = one.folder.glob(".resequencer/warehouse/*/*__ledger/disposition=released/batch_group=2")
+        assert sorted(pq.read_table(released)["message_id"].to_pylist()) == ["e4", f"{name}-2", f"{name}-3"]

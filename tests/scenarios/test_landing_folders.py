@@ -16,6 +16,7 @@ from urllib.parse import unquote
 
 import pandas as pd
 import pytest
+from pyspark.sql import SparkSession
 from tests.scenarios.project import ROOT, Project
 from tests.scenarios.test_follow import looked
 
@@ -117,6 +118,55 @@ def test_a_folder_with_partitions_subfolders_a_sink_log_and_faults(project: Proj
     assert taken_in(project, "delivery", "inputs") == Counter(["part-0.json", "part-1.json", "repaired.json"])
     assert named(warnings, "modification time", outcomes) == {"repaired.json"}
     assert named(warnings, "_spark_metadata", outcomes) == {"part-2.json"}
+
+
+def test_a_copied_folder_is_not_read_again_and_no_file_vanishes(project, tmp_path, monkeypatch):
+    """SQL alone reads the first files, so they have no checksum, like those of earlier releases."""
+    old, locked = project.landing, "lost+found"
+    put(
+        old,
+        "a ä.json",
+        "day=1/[b].json",
+        "other.json",
+        "bad.json.gz",
+        f"{locked}/x.json",
+        f"day=1/{locked}/x.json",
+    )
+    packed = gzip.compress(b'{"message_id": "altered"}\n' * 9000)
+    (old / "bad.json.gz").write_bytes(packed[:-8] + b"\0\0\0\0" + packed[-4:])
+    (old / "framed.snappy").write_bytes(b"\xff\x06\0\0sNaPpY\x01\x07\0\0abcd{}\n")
+    # Root may read every folder.
+    access = os.access
+    monkeypatch.setattr(
+        os, "access", lambda path, mode: not str(path).endswith(locked) and access(path, mode)
+    )
+    warnings = ingest(project, python_models=False)
+    assert named(warnings, "no permission", old) == {locked, f"day=1/{locked}"}
+    assert named(warnings, "gave no record", old) == {"framed.snappy"}
+
+    new = shutil.copytree(old, tmp_path / "copy" / old.name, copy_function=shutil.copy)
+    (new / "other.json").write_text('{"message_id": "another file of that name"}\n')
+    (new / "none.json").write_text("[]\n")
+    (new / os.fsdecode(b"M\xe4rz.json")).write_text("{}\n")
+    warnings = ingest(project, landing={"format": "json", "path": os.path.relpath(new, ROOT)})
+    assert taken_in(project) == Counter(
+        ["a ä.json", "day=1/[b].json", "other.json", "another file of that name"]
+    )
+    assert taken_in(project, "unreadable") == Counter(["bad.json.gz"])
+    assert named(warnings, "gave no record", new) == {"none.json"}
+    assert named(warnings, "not UTF-8", new) == {"M\ufffdrz.json"}
+
+
+def test_an_upload_may_be_renamed_during_the_listing(project, call_macro):
+    put(project.landing, "a.json", "b.tmp")
+    landing = {"setting": "landing", "format": "json", "path": str(project.landing), "options": {}}
+    with call_macro.connected():
+        query = call_macro(
+            "landing_listing", landing=landing, place=call_macro("landing_place", landing=landing)
+        )
+    listed = SparkSession.active().sql(query)
+    (project.landing / "b.tmp").rename(project.landing / "b.json")
+    assert [row.state for row in listed.collect()] == ["visible"]
 
 
 def test_a_glob_reads_nothing_hidden_and_may_be_emptied(project: Project) -> None:

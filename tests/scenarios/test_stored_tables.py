@@ -88,6 +88,14 @@ def test_a_ledger_without_its_arrivals_stops_the_run(project, tables):
     assert "The catalog does not list resequencer__arrivals" in refusal(project, tables)
 
 
+def test_a_catalog_that_still_names_the_original_of_a_copy_stops_the_run(project, tables, lake):
+    project.query(
+        f"create table {{s}}.resequencer__ledger using delta location '{tables}/resequencer__ledger'"
+    )
+    shutil.copytree(tables, lake / "warehouse" / tables.name)
+    assert "has been copied or moved" in refusal(project, tables)
+
+
 def test_a_newer_format_is_refused(project, tables):
     project.query(
         f"alter table delta.`{tables / 'resequencer__ledger'}` set tblproperties ('resequencer.format' = '3')"

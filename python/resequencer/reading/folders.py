@@ -39,11 +39,11 @@ def find_obstacles(folder: str, pattern: str) -> Obstacles:
             if _HIDDEN.match(name.rpartition("/")[2]):
                 continue
             if UNDECODED.search(name):
-                found.misnamed.append(quote(os.fsencode(path)))
+                found.misnamed.append(f"file:{quote(os.fsencode(path))}")
             elif not os.path.isdir(path):  # noqa: PTH112 (Path.is_dir raises without permission)
                 roots.append(name)
             elif not os.access(path, os.R_OK | os.X_OK):
-                found.forbidden.append(quote(path, safe="/+="))
+                found.forbidden.append(f"file:{quote(path, safe='/+=')}")
             else:
                 before = len(found.forbidden)
                 below = listable(f"{name}/{entry}" for entry in _matches(path, "*"))

@@ -27,6 +27,7 @@ from pyspark.sql import DataFrame, SparkSession
 from pyspark.sql.classic.dataframe import DataFrame as ClassicDataFrame
 from pyspark.sql.conf import RuntimeConfig
 
+from dbt.adapters.sparksession import metastore
 from dbt.adapters.sparksession.errors import invalid_remote, lake_in_use, server_unreachable
 from dbt.adapters.sparksession.java_options import class_list, is_local, with_java_options
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
@@ -39,6 +40,8 @@ from resequencer.serving import running_server
 SERVED = "resequencer.served"
 """This key marks the parameters of an embedded target that `resequencer serve` runs."""
 
+_METASTORE_URL = "spark.hadoop.javax.jdo.option.ConnectionURL"
+_DEFAULT_METASTORE = "jdbc:derby:metastore_db"
 _DERBY_DIRECTORY = re.compile(r"jdbc:derby:(?:;databaseName=)?([^;]+)")
 _DEFAULT_CONNECT_PORT = 15002
 _CONNECT_SECONDS = 10
@@ -108,6 +111,7 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
                 if current_thread() is main_thread():
                     # pyspark's handler would call Java in the middle of a call from the main thread.
                     signal.signal(signal.SIGINT, on_interrupt)
+                _follow_moved_lake(session, parameters)
             _session = session
         _given = given
         return session
@@ -126,8 +130,13 @@ def has_workers_here(parameters: Mapping[str, str]) -> bool:
 
 def lake_home(parameters: Mapping[str, str]) -> Path | None:
     """The folder that holds the embedded metastore, or None if the target has none."""
-    derby = _DERBY_DIRECTORY.match(parameters.get("spark.hadoop.javax.jdo.option.ConnectionURL", ""))
-    return Path(derby[1]).absolute().parent if derby else None
+    derby = _derby_folder(parameters)
+    return derby.parent if derby else None
+
+
+def _derby_folder(parameters: Mapping[str, str]) -> Path | None:
+    derby = _DERBY_DIRECTORY.match(parameters.get(_METASTORE_URL, ""))
+    return Path(derby[1]).absolute() if derby else None
 
 
 def served_by(parameters: Mapping[str, str]) -> dict[str, str]:
@@ -160,36 +169,28 @@ def ship_package(parameters: Mapping[str, str]) -> None:
 def make_room_for_long_views(parameters: Mapping[str, str]) -> None:
     """Lets the embedded metastore store views over 32,700 characters, such as those of many rulesets.
 
-    Hive creates the two columns of a view's text as LONG VARCHAR, which has that limit in Derby. A CLOB has
-    none. A server's metastore, or one in another database, is not changed.
+    A server's metastore, or one in another database, is not changed.
     """
-    url = parameters.get("spark.hadoop.javax.jdo.option.ConnectionURL", "")
-    if "spark.remote" in parameters or _session is None or not _DERBY_DIRECTORY.match(url):
+    if "spark.remote" not in parameters and _session is not None and _derby_folder(parameters):
+        # Several dbt threads can get here at once.
+        with _starting, metastore.transaction(_session._jvm, parameters[_METASTORE_URL]) as connection:
+            metastore.widen_view_texts(connection)
+
+
+def _follow_moved_lake(session: SparkSession, parameters: Mapping[str, str]) -> None:
+    """Corrects the embedded catalog of a copied or moved lake, before anything reads it."""
+    url = parameters.get(_METASTORE_URL, _DEFAULT_METASTORE)
+    derby = _derby_folder({_METASTORE_URL: url})
+    if derby is None or not (derby / "service.properties").is_file():
         return
-    # Several dbt threads can get here at once.
-    with _starting:
-        # Derby serves only one JVM, so the statements go through the JVM that has it open.
-        connection = _session._jvm.java.sql.DriverManager.getConnection(url)
-        # All or nothing: without these columns the lake could not be opened again.
-        connection.setAutoCommit(False)
-        try:
-            statement = connection.createStatement()
-            for column in ("VIEW_ORIGINAL_TEXT", "VIEW_EXPANDED_TEXT"):
-                types = statement.executeQuery(
-                    "select columndatatype from sys.syscolumns join sys.systables on referenceid = tableid"
-                    f" where tablename = 'TBLS' and columnname = '{column}'"
+    warehouse = session._jvm.org.apache.hadoop.fs.Path(session.conf.get("spark.sql.warehouse.dir")).toUri()
+    if warehouse.getScheme() == "file":
+        folder = Path(warehouse.getPath())
+        with metastore.transaction(session._jvm, url) as connection:
+            for former in metastore.follow_warehouse(connection, folder, derby.parent):
+                print(
+                    f"The lake was copied or moved from {former}. It continues in {folder}.", file=sys.stderr
                 )
-                is_long = types.next() and types.getString(1).startswith("CLOB")
-                types.close()
-                if not is_long:
-                    statement.executeUpdate("alter table TBLS add column LONGER clob")
-                    statement.executeUpdate(f"update TBLS set LONGER = cast({column} as clob)")
-                    statement.executeUpdate(f"alter table TBLS drop column {column}")
-                    statement.executeUpdate(f"rename column TBLS.LONGER to {column}")
-            connection.commit()
-        finally:
-            connection.rollback()
-            connection.close()
 
 
 def compute_once(name: str, query: str) -> None:
@@ -363,8 +364,8 @@ def _check_can_start(parameters: Mapping[str, str]) -> None:
     _check_reachable(parameters.get("spark.remote", ""))
     # If a context is running, this process's own JVM holds the metastore.
     if "spark.remote" not in parameters and SparkContext._active_spark_context is None:
-        derby = _DERBY_DIRECTORY.match(parameters.get("spark.hadoop.javax.jdo.option.ConnectionURL", ""))
-        if derby and is_locked_by_derby(Path(derby[1]) / "dbex.lck"):
+        derby = _derby_folder(parameters)
+        if derby and is_locked_by_derby(derby / "dbex.lck"):
             raise lake_in_use()
 
 
