@@ -35,7 +35,7 @@ INSTALL = { ! $(PIP) config list | grep -q index && $(BIN)/uv pip install --quie
 	|| $(PIP) install --quiet --no-compile $(1)
 
 # The commands in the environment of a copied or moved clone still start the original's Python.
-if_moved = $(shell [ ! -f $(BIN)/$(1) ] || grep -qF "$$(cd $(BIN) && pwd -P)/python" $(BIN)/$(1) || echo --force-reinstall)
+if_moved = $(shell [ -L $(VENV) -o ! -f $(BIN)/$(1) ] || grep -qF "$$(cd $(BIN) && pwd -P)/python" $(BIN)/$(1) || echo --force-reinstall)
 MOVED := $(call if_moved,resequencer)
 .PHONY: $(if $(MOVED),$(READY))
 

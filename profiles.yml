@@ -17,8 +17,7 @@ resequencer:
         # RESEQUENCER_JAVA_OPTIONS replaces these tuning options, and an empty value restores Java's defaults.
         # Two options always apply: compiling methods over 8,000 bytes (see codegen below), and a deep stack,
         # because regular expressions recurse on long texts.
-        # A local Spark listens on loopback only, with authentication. The workers of a cluster must reach the driver.
-        spark.driver.extraJavaOptions: "-Dderby.stream.error.file=/dev/null {{ env_var('RESEQUENCER_JAVA_OPTIONS', '-XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -Xmn512m -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=200000 -XX:MetaspaceSize=512m -XX:SweeperThreshold=10 -XX:InitialRAMPercentage=10 -XX:TypeProfileLevel=0 -XX:C1MaxInlineLevel=4 -XX:C1MaxInlineSize=20 -XX:MaxJavaStackTraceDepth=64') }} -XX:-DontCompileHugeMethods -Xss64m -Dlog4j2.configurationFile=python/resequencer/log4j2.properties {{ '-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true' if env_var('RESEQUENCER_SPARK_MASTER', 'local').split('[')[0] == 'local' else '' }}"
+        spark.driver.extraJavaOptions: "-Dderby.stream.error.file=/dev/null {{ env_var('RESEQUENCER_JAVA_OPTIONS', '-XX:+UseSerialGC -XX:ReservedCodeCacheSize=256m -Xmn512m -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=200000 -XX:MetaspaceSize=512m -XX:SweeperThreshold=10 -XX:InitialRAMPercentage=10 -XX:TypeProfileLevel=0 -XX:C1MaxInlineLevel=4 -XX:C1MaxInlineSize=20 -XX:MaxJavaStackTraceDepth=64') }} -XX:-DontCompileHugeMethods -Xss64m -Dlog4j2.configurationFile=python/resequencer/log4j2.properties"
         spark.hadoop.javax.jdo.option.ConnectionURL: "jdbc:derby:;databaseName={{ env_var('RESEQUENCER_HOME', '.resequencer') }}/metastore;create=true"
         # Delta's log holds a table's types. The metastore must not reject a full refresh that changes them.
         spark.hadoop.hive.metastore.disallow.incompatible.col.type.changes: "false"
@@ -89,6 +88,10 @@ resequencer:
     plain:
       <<: *embedded
       type: spark
+      server_side_parameters:
+        <<: *spark
+        # A local Spark listens on loopback only, with authentication. The bundled adapter arranges that itself.
+        spark.driver.defaultJavaOptions: "{{ '-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true' if env_var('RESEQUENCER_SPARK_MASTER', 'local').split('[')[0] == 'local' else '' }}"
     # A Thrift server (HiveThriftServer2). It runs only SQL, so set resequencer__python_models: false.
     thrift:
       type: sparksession

@@ -15,6 +15,8 @@
             ~ ' Have their writer use a name such as x.tmp until it has finished',
         'replaced': 'have been replaced, and are read as new files',
         'moved': 'were read before their folder was copied or moved, and those records are not read again',
+        'moved_unchecked': 'have the names and sizes of files that were read in another folder, so they count as moved and are not read.'
+            ~ ' If they are different files, rename them',
         'untimed': 'have no arrived_at, so their records arrive at the modification time of the file. To use a field, set'
         ' resequencer__columns.arrived_at',
         'below': 'are in subfolders and are not read. If they are an archive, begin the name of the subfolder with an underscore:'

@@ -16,8 +16,8 @@
     {%- set own = kafka_fields() | list -%}
     {%- set fields = dict(
         zip(own, own), sequence_id=_text_or_base64('key_bytes'), body=_text_or_base64('value_bytes'), properties='properties',
-        key_base64=_base64('key_bytes'), headers_base64='encoded_headers',
-        value_base64=_base64('value_bytes' if is_decoded else 'if(object is null, value_bytes, null)'),
+        key_base64='base64(key_bytes)', headers_base64='encoded_headers',
+        value_base64='base64(value_bytes)' if is_decoded else 'if(object is null, base64(value_bytes), null)',
         arrived_at='in_order_at' if follows_offsets else 'timestamp'
     ) -%}
     {%- set others = [] -%}
@@ -61,7 +61,7 @@
                     case when not is_valid_utf8(cast(value as string)) then base64(value) end as value_base64,
                     case when is_valid_utf8(cast(value as string)) then trim(both ' \t\r\n' from cast(value as string)) end as trimmed,
                     transform(headers, _header -> struct(_header.key as key, make_valid_utf8(cast(_header.value as string)) as value)) as headers,
-                    transform(headers, _header -> struct(_header.key as key, {{ _base64('_header.value') }} as value)) as encoded_headers,
+                    transform(headers, _header -> struct(_header.key as key, base64(_header.value) as value)) as encoded_headers,
                     if(exists(headers, _header -> not is_valid_utf8(cast(_header.value as string))), encoded_headers, null) as headers_base64,
                     -- If several headers have the same name, the last one wins.
                     map_from_entries(transform(
@@ -83,10 +83,5 @@
 {%- endmacro %}
 
 {% macro _text_or_base64(bytes) -%}
-    if(is_valid_utf8(cast({{ bytes }} as string)), cast({{ bytes }} as string), 'base64:' || {{ _base64(bytes) }})
-{%- endmacro %}
-
-{% macro _base64(bytes) -%}
-    {#- Spark breaks the text into lines. -#}
-    replace(base64({{ bytes }}), '\r\n')
+    if(is_valid_utf8(cast({{ bytes }} as string)), cast({{ bytes }} as string), 'base64:' || replace(base64({{ bytes }}), '\r\n'))
 {%- endmacro %}

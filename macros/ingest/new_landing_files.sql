@@ -15,7 +15,7 @@
         {%- do return([]) -%}
     {%- endif -%}
     {%- set place = landing_place(landing) -%}
-    {%- set follows = not landing.read_once and has_python() and manifest is not none
+    {%- set has_states = landing.setting == 'resequencer__landing' and has_python() and manifest is not none
         and (flags.WHICH in ['run', 'build'] or has_read_state(manifest)) -%}
     {%- set listing -%}
         select
@@ -39,7 +39,7 @@
             state,
             null as as_known
             {%- else %}
-            if(own is null or newest.read_state is not null, state, 'changed') as state,
+            if(own is null{{ ' or newest.read_state is not null' if not landing.read_once }}, state, 'changed') as state,
             case
                 when newest is not null then to_json(named_struct(
                     'versions', coalesce(own.versions, 0), 'intake', newest.intake, 'state', newest.read_state,
@@ -48,12 +48,12 @@
                 ))
             end as as_known
             {%- endif %}
-        from ({{ listing if manifest is none else _with_earlier_reads(listing, landing, place, manifest, modified_us, follows) }}) as listing
+        from ({{ listing if manifest is none else _with_earlier_reads(listing, landing, place, manifest, modified_us, has_states) }}) as listing
         where state <> 'hidden'
         {%- if manifest is not none %}
             and (
                 own is null or own.file_size <> listing.file_size or own.modified_us <> file_modified_us
-                or get_json_object(own.read_state, '$.waits') = 'true'
+                {{ "or get_json_object(own.read_state, '$.waits') = 'true'" if not landing.read_once }}
             )
         {%- endif %}
         order by listing.file_path
@@ -78,47 +78,53 @@
     {%- do return(files) -%}
 {%- endmacro %}
 
-{% macro _with_earlier_reads(listing, landing, place, manifest, modified_us, follows) -%}
+{% macro _with_earlier_reads(listing, landing, place, manifest, modified_us, has_states) -%}
     {#-
         A listing with two more columns: `own` is the newest manifest row of the file's path, and `newest` the row to continue from.
 
-        The manifest has absolute paths. After a copy or a move, a file is recognized by the end of its path, from the anchor on. The anchor
-        is the landing folder's path within the project, or else that folder's name. Python then compares the checksum. If none is stored,
-        the size must be equal, and outside the project the modification time too.
+        The manifest has absolute paths. After a copy or a move, a file is recognized by its path from the landing folder's name on.
+        Python then compares the checksum. If none is stored, the size must be equal. So must the modification time, unless the file
+        lies at the same path relative to the project.
     -#}
     {%- set folder, project = place.folder.path, _qualified_folder(landing, '').path -%}
-    {%- set is_inside = folder.startswith(project ~ '/') and project != '' -%}
-    {%- set moves_along = is_inside or not modules.re.match('/|[\\w+.-]+:/', landing.path) -%}
-    {%- set base = project if is_inside or folder == project else folder.rsplit('/', 1)[0] -%}
+    {%- set parent = folder if folder == project else folder.rsplit('/', 1)[0] -%}
+    {%- set common = namespace(path=project) -%}
+    {%- for _ in project.split('/') if not (folder ~ '/').startswith(common.path ~ '/') -%}
+        {%- set common.path = common.path.rsplit('/', 1)[0] -%}
+    {%- endfor -%}
+    {%- set moved_along -%}
+        {{ (common.path == project or not modules.re.match('/|[\\w+.-]+:/', landing.path)) | lower }}
+        and endswith(one.path_then, substr(known.path_now, {{ common.path | length + 1 }}))
+    {%- endset -%}
     {%- set scheme = "'^[^:]+:(?://[^/]*)?'" %}
     select
         listing.*,
         get(filter(reads, one -> one.file_path = listing.file_path), 0) as own,
         array_max(filter(reads, one -> case
             when one.file_path = listing.file_path then true
-            when own is not null then {{ moves_along | lower }} and one.read_state is not null
+            when own is not null then {{ moved_along }} and one.read_state is not null
             else one.read_state is not null
-                or (one.file_size = listing.file_size and ({{ moves_along | lower }} or one.modified_us = file_modified_us))
+                or (one.file_size = listing.file_size and (one.modified_us = file_modified_us or {{ moved_along }}))
         end)) as newest
     from ({{ listing }}) as listing
     left join (
         select
             path_now,
-            collect_list(struct(newest.*, file_path, versions)) as reads
+            collect_list(struct(newest.*, file_path, path_then, versions)) as reads
         from (
             select
                 file_path,
                 regexp_replace({{ decoded_path('file_path') }}, {{ scheme }}, '') as path_then,
                 count(*) as versions,
                 max(struct(intake, file_size, {{ modified_us }} as modified_us,
-                    {{ 'read_state' if follows else 'cast(null as string)' }} as read_state)) as newest
+                    {{ 'read_state' if has_states else 'cast(null as string)' }} as read_state)) as newest
             from {{ manifest }}
             where kind = 'file'
             group by file_path
         )
-        -- Another folder under the same base is another input, and not an earlier location.
-        lateral view explode(if(startswith(path_then, {{ sql_text((base or folder) ~ '/') }}), array(path_then), filter(
-            transform(split(path_then, '/'), (_name, _at) -> {{ sql_text(base ~ '/') }} || substring_index(path_then, '/', -_at)),
+        -- Each end of an outside path that begins with the folder's name gives a path that the file may have now.
+        lateral view explode(if(startswith(path_then, {{ sql_text(folder ~ '/') }}), array(path_then), filter(
+            transform(split(path_then, '/'), (_name, _at) -> {{ sql_text(parent ~ '/') }} || substring_index(path_then, '/', -_at)),
             _path -> startswith(_path, {{ sql_text(folder) }})
         ) || array(path_then))) paths as path_now
         group by path_now

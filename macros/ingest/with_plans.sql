@@ -15,7 +15,7 @@
         {%- set is_surveyed = has_python() and (file.place.folder.scheme == 'file' or file.size | int <= 128 * 1024 * 1024) -%}
         {%- if file.known and not before -%}
             {%- do kept.append(dict(file, reader='nobody', plan={})) -%}
-            {%- do told.setdefault('moved', []).append(file.path) -%}
+            {%- do told.setdefault('moved_unchecked', []).append(file.path) -%}
         {%- elif before and not file.known.is_moved and (not is_surveyed or (file.known.is_same and may_wait)) -%}
             {%- do told.setdefault('waiting' if is_surveyed else 'changed', []).append(file.path) -%}
         {%- elif is_surveyed -%}

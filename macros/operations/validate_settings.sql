@@ -1,8 +1,9 @@
 {% macro validate_settings() -%}
     {#-
         Runs before the first model of every invocation (on-run-start). An invalid setting stops the run here, before anything is written.
-        Nothing is checked if another project builds only its own models.
+        Only the location of the lake is checked if another project builds only its own models.
     -#}
+    {%- do check_lake_location() if execute -%}
     {%- set ours = [] -%}
     {%- for resource in selected_resources if resource.split('.')[1] == 'resequencer' -%}{%- do ours.append(resource) -%}{%- endfor -%}
     {%- if execute and not ours and flags.WHICH != 'run-operation' -%}{%- do return('') -%}{%- endif -%}
@@ -19,7 +20,6 @@
     {%- endif -%}
     {%- if execute -%}
         {%- do check_file_format() -%}
-        {%- do check_lake_location() -%}
         {%- do compile_if_worthwhile(0) -%}
         {%- set writes = flags.WHICH in ['run', 'build'] -%}
         {%- do register_stored_tables() if writes -%}

@@ -10,7 +10,7 @@
         {%- if input.format == 'csv' -%}{%- do options.update({'header': 'true', 'escape': '"'}) -%}{%- endif -%}
         {%- for option in input.options -%}{%- do options.update({option | lower: input.options[option]}) -%}{%- endfor -%}
         {%- set texts = [] -%}
-        {%- for option in options -%}{%- do texts.append(option ~ ' ' ~ sql_text(options[option])) -%}{%- endfor -%}
+        {%- for option in options -%}{%- do texts.append(option ~ ' ' ~ option_literal(input, option, options[option])) -%}{%- endfor -%}
         {%- set source = input.format ~ '.`' ~ input.path.replace('`', '``') ~ '` with (' ~ texts | join(', ') ~ ')' -%}
     {%- endif -%}
     {%- set place = input.setting ~ ('.path' if input.relation is none else '.relation') -%}

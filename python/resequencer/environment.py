@@ -304,11 +304,23 @@ def ensure_broker() -> str:
     return f"Kafka broker: {len(list(directory.glob('*.jar')))} jars in {directory}"
 
 
+def spark_default(name: str) -> str | None:
+    """Return a setting of the user's spark-defaults.conf."""
+    folder = os.environ.get("SPARK_CONF_DIR") or Path(os.environ.get("SPARK_HOME") or pyspark_home(), "conf")
+    try:
+        text = Path(folder, "spark-defaults.conf").read_text(errors="replace")
+    except OSError:
+        return None
+    found = re.search(rf"^\s*{re.escape(name)}[ \t=:]+(.*\S)", text, re.MULTILINE)
+    return found[1] if found else None
+
+
 def resolve_jars(folder: Path, coordinates: Sequence[str], transitive: bool = False) -> None:
     """Download jars to a folder. Raises EnvironmentProblemError with the cause."""
+    settings = spark_default("spark.jars.ivySettings")
     ivy = next(pyspark_home().glob("jars/ivy-*.jar"))
     try:
-        maven.download(java_command() or "java", ivy, coordinates, folder, transitive)
+        maven.download(java_command() or "java", ivy, coordinates, folder, transitive, settings)
     except maven.DownloadError as error:
         raise EnvironmentProblemError(str(error)) from error
 

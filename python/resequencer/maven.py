@@ -26,8 +26,13 @@ class DownloadError(Exception):
     """The jars could not be downloaded. The message says what to do."""
 
 
-def download(java: str, ivy: Path, coordinates: Sequence[str], folder: Path, transitive: bool) -> None:
-    """Write jars to a folder as `group_artifact-version.jar`. Raises DownloadError."""
+def download(
+    java: str, ivy: Path, coordinates: Sequence[str], folder: Path, transitive: bool, settings: str | None
+) -> None:
+    """Write jars to a folder as `group_artifact-version.jar`. Raises DownloadError.
+
+    `settings` is the user's own file of Ivy settings, which then names the repositories.
+    """
     mirror = os.environ.get(MIRROR_VARIABLE)
     if "@" in (mirror or ""):
         raise DownloadError(f"{MIRROR_VARIABLE} must be a URL without a user name and password.")
@@ -40,7 +45,8 @@ def download(java: str, ivy: Path, coordinates: Sequence[str], folder: Path, tra
     }
     # Spark's own resolver gets a company's trust store or proxy from this variable.
     files["options"] += f"\n{os.environ.get('SPARK_SUBMIT_OPTS', '')}"
-    command = [java, "@options", "-jar", str(ivy), "-settings", "settings.xml", "-cache", "cache", "-warn"]
+    settings = str(Path(settings.removeprefix("file://")).absolute()) if settings else "settings.xml"
+    command = [java, "@options", "-jar", str(ivy), "-settings", settings, "-cache", "cache", "-warn"]
     pattern = f"{folder.absolute()}/[organisation]_[artifact]-[revision](-[classifier]).[ext]"
     with TemporaryDirectory(prefix="resequencer-") as work:
         for name, text in files.items():

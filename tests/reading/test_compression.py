@@ -45,3 +45,8 @@ def test_large_and_padded_members_are_whole(pack):
 def test_a_framed_snappy_file_is_a_failure():
     _, (record,) = taken(b"\xff\x06\0\0sNaPpY\x01\x07\0\0abcd{}\n", settings_of("json"), name="a.snappy")
     assert "framed Snappy" in record.fault
+
+
+def test_zeros_in_place_of_the_end_invent_no_record():
+    packed = GZIP(TEXT)
+    assert not any(read(packed[:cut].ljust(len(packed), b"\0"))[0] for cut in range(100, 2000, 20))

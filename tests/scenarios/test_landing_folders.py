@@ -144,11 +144,11 @@ def test_a_copied_folder_is_not_read_again_and_no_file_vanishes(project, tmp_pat
     assert named(warnings, "no permission", old) == {locked, f"day=1/{locked}"}
     assert named(warnings, "gave no record", old) == {"framed.snappy"}
 
-    new = shutil.copytree(old, tmp_path / "copy" / old.name, copy_function=shutil.copy)
+    new = shutil.copytree(old, tmp_path / "copy" / old.name)
     (new / "other.json").write_text('{"message_id": "another file of that name"}\n')
     (new / "none.json").write_text("[]\n")
     (new / os.fsdecode(b"M\xe4rz.json")).write_text("{}\n")
-    warnings = ingest(project, landing={"format": "json", "path": os.path.relpath(new, ROOT)})
+    warnings = ingest(project, landing={"format": "json", "path": str(new)})
     assert taken_in(project) == Counter(
         ["a ä.json", "day=1/[b].json", "other.json", "another file of that name"]
     )

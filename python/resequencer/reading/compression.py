@@ -63,7 +63,9 @@ def _has_trailer(chunks: Iterable[bytes], size: int) -> bool:
         tail = (tail + chunk)[-4:]
     stated = int.from_bytes(tail, "little")
     is_cut_in_trailer = tail[1:] == size.to_bytes(8, "little")[:3]
-    return stated > 0 and not is_cut_in_trailer and abs(stated - size % 2**32) < max(1 << 20, size // 50)
+    # A small number is the size of a later member, or the zeros that a crash leaves. Zeros unpack to text.
+    distance = min(stated, abs(stated - size % 2**32))
+    return size > 0 and not is_cut_in_trailer and distance < max(1 << 20, size // 50)
 
 
 def _pieces(compression: str, chunks: Iterable[bytes]) -> Iterator[bytes | None]:

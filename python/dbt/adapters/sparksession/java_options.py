@@ -4,12 +4,11 @@ import os
 import re
 import sys
 from collections.abc import Mapping
-from contextlib import suppress
 from importlib.resources import files
 from pathlib import Path
 
 from resequencer import class_archive
-from resequencer.java_environment import spark_home
+from resequencer.environment import spark_default
 
 _JAVA_OPTIONS = "spark.driver.extraJavaOptions"
 _LOGGING = re.compile(r"-Dlog4j2\.configurationFile=([^\s\",:]+)(?=\s|$)")
@@ -35,12 +34,9 @@ def class_list(scratch: Path) -> Path:
 
 def is_local(parameters: Mapping[str, str]) -> bool:
     """Whether all of Spark runs in one Java. That is Spark's default if nothing names a master."""
-    defaults = Path(os.environ.get("SPARK_CONF_DIR") or spark_home() / "conf", "spark-defaults.conf")
-    elsewhere = os.environ.get("PYSPARK_SUBMIT_ARGS", "")
-    with suppress(OSError):
-        elsewhere += f"\n{defaults.read_text(errors='replace')}"
-    named = re.search(r"^[^#\n]*(?:--|spark[.])master[\s=:]+(\S+)", elsewhere, re.MULTILINE)
-    master = parameters.get("spark.master") or (named[1] if named else os.environ.get("MASTER", "local"))
+    named = re.search(r"(?:--|spark[.])master[\s=]+(\S+)", os.environ.get("PYSPARK_SUBMIT_ARGS", ""))
+    elsewhere = named[1] if named else spark_default("spark.master")
+    master = parameters.get("spark.master") or elsewhere or os.environ.get("MASTER") or "local"
     return master.partition("[")[0] == "local"
 
 

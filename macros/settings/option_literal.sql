@@ -19,6 +19,6 @@
 {% macro _redact_on_server() -%}
     {#- Makes a Thrift server mask both forms of a secret in its log, for the rest of the session. -#}
     {%- set name, ours = 'spark.sql.redaction.string.regex', 'unhex..[0-9a-f]{100,}+|(?:\\x5cu[0-9a-f]{4})++' -%}
-    {%- set theirs = session_setting(name) or '' -%}
-    {%- do set_in_session(name, [theirs, ours] | select | join('|')) if ours not in theirs -%}
+    {%- set theirs = run_query('set ' ~ name).rows[0][1].replace('<undefined>', '') -%}
+    {%- do run_query('set ' ~ name ~ '=' ~ [theirs, ours] | select | join('|')) if ours not in theirs -%}
 {%- endmacro %}
