@@ -124,7 +124,7 @@ LARGE_PAGES := -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
 build: tools ## Run dbt build with all features, unit tests and data tests, on a temporary lake.
 	@home=$$(mktemp -d) && trap 'rm -rf "$$home"' EXIT && echo "dbt build, on a new lake in $$home" && \
 		RESEQUENCER_SHUFFLE_PARTITIONS=2 \
-		RESEQUENCER_JAVA_OPTIONS="$$($(BIN)/python -m tests.java)" RESEQUENCER_DRIVER_MEMORY=6g \
+		RESEQUENCER_JAVA_OPTIONS="$$($(BIN)/python -m tests.support.java)" RESEQUENCER_DRIVER_MEMORY=6g \
 		RESEQUENCER_HOME="$$home" $(BIN)/dbt build --log-level-file none --target-path target/build \
 		--vars '{resequencer__all_features: true}'
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.scenarios.broker import broker_in
+from tests.support.broker import broker_in
 
 from bench.lake import Lake, seconds
 from bench.measures import Measure, in_rounds

@@ -15,9 +15,9 @@ import pytest
 from dbt.adapters.factory import FACTORY
 from dbt_common.events.event_manager import EventManager
 from pyspark import SparkContext
-from tests.java import LONG_LIFE, PLANS_ONCE
-from tests.remembering import remember_what_texts_give
-from tests.scenarios.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, compiling
+from tests.support.java import LONG_LIFE, PLANS_ONCE
+from tests.support.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, compiling
+from tests.support.remembering import remember_what_texts_give
 from xdist.scheduler import LoadScopeScheduling
 
 remember_what_texts_give()
@@ -31,7 +31,7 @@ ORDER = ("cli", "adapter", "scenarios", "browser", "oracle", "advice", "structur
 LONGEST = ("shared_lake", "test_upgrade.py", "test_exactness.py", "test_messagebox_random.py")
 
 # `make test` has the shared lake of scenarios, and these lakes of random sequences.
-QUICK = ("tests/scenarios/test_exactness.py", "tests/scenarios/test_messagebox_random.py")
+QUICK = ("tests/scenarios/ordering/test_exactness.py", "tests/scenarios/routing/test_messagebox_random.py")
 PARTS = ("mutants", "ordering", "routing", "oracle", "inputs", "kills", "servers", "histories", "messagebox")
 
 
@@ -54,7 +54,7 @@ def is_integration(item) -> bool:
 @cache
 def group_of(file: Path) -> str:
     """One worker runs all tests of a group, so that they share their fixtures."""
-    has_scenarios = "from tests.scenarios.scenario import" in file.read_text(encoding="utf-8")
+    has_scenarios = "from tests.support.scenario import" in file.read_text(encoding="utf-8")
     return "shared_lake" if has_scenarios else file.name
 
 

@@ -5,8 +5,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from tests.scenarios.project import Project
-from tests.scenarios.warm_spark import ATTACH, warm_spark
+from tests.support.project import Project
+from tests.support.warm_spark import ATTACH, warm_spark
 
 from .small_project import environment, run_dbt, run_python, small_project
 from .spark_home import free_port, spark_settings

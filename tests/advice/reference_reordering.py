@@ -145,3 +145,18 @@ def free_runs(judged: Sequence[Reordering]) -> FreeRuns:
             run += 1
             in_order += 1
     return FreeRuns(len(judged), run_count, in_order, squared)
+
+
+# RFC 4737, tables 1 to 3: number and arrival in milliseconds; every payload has 100 bytes.
+TABLE_1: list[tuple[int, float]] = [
+    (1, 68),
+    (2, 88),
+    (3, 108),
+    (5, 148),
+    (6, 168),
+    (7, 188),
+    (8, 208),
+    (4, 210),
+    (9, 228),
+    (10, 248),
+]

@@ -11,6 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.advice import reference_reordering as reference
 from tests.advice.reference_reordering import (
+    TABLE_1,
     Message,
     Reordering,
     free_runs,
@@ -27,19 +28,6 @@ from resequencer.advice.reordering import (
     reorderings,
 )
 
-# RFC 4737, tables 1 to 3: number and arrival in milliseconds; every payload has 100 bytes.
-TABLE_1: list[tuple[int, float]] = [
-    (1, 68),
-    (2, 88),
-    (3, 108),
-    (5, 148),
-    (6, 168),
-    (7, 188),
-    (8, 208),
-    (4, 210),
-    (9, 228),
-    (10, 248),
-]
 TABLE_2: list[tuple[int, float]] = [
     (1, 68),
     (2, 88),

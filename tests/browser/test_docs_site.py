@@ -16,12 +16,11 @@ from urllib.parse import quote
 
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
+from tests.support.browser import BROWSER_ARGUMENTS, PROJECT, SCREENSHOTS
 
 from resequencer.cli.docs import INTRODUCTION_ENDS, PLAIN_PATH, STEP, write_page
 from resequencer.environment import BROWSER_VARIABLE, browser_command
 
-PROJECT = Path(__file__).parents[2]
-SCREENSHOTS = PROJECT / "target" / "screenshots"
 MODEL = "resequencer__released"
 ANCESTORS = {"resequencer_landing.messages", "resequencer__arrivals", "resequencer__ledger"}
 CONSUMERS = "Consumers of messages in order"
@@ -37,14 +36,6 @@ ROLES = {
     "advice": "resequencer__bake_time_advice",
     "MessageBox": "resequencer__host_queue",
 }
-BROWSER_ARGUMENTS = (
-    "--no-sandbox",
-    "--disable-gpu",
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-sync",
-    "--no-first-run",
-)
 
 # The graph is Cytoscape's: it draws on canvases in #cy and keeps itself in a property of that element.
 VISIBLE_NODES = """

@@ -17,7 +17,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 from tests.advice.sample_tables import BEGIN, empty, origin, sample_page, sample_tables, twenty_page, without
-from tests.browser.test_docs_site import BROWSER_ARGUMENTS, SCREENSHOTS
+from tests.support.browser import BROWSER_ARGUMENTS, SCREENSHOTS
 
 from resequencer.environment import BROWSER_VARIABLE, browser_command
 from resequencer.report.page import page as report

@@ -15,7 +15,7 @@ from unittest.mock import Mock
 import jsonschema
 import pytest
 import yaml
-from tests.manual import ROOT, blocks, read
+from tests.support.manual import ROOT, blocks, read
 
 from resequencer.cli.main import COMMANDS, main
 from resequencer.cli.outlets import selection

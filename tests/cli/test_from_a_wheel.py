@@ -12,11 +12,11 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 from hatchling.builders.wheel import WheelBuilder
-from tests.adapter.spark_home import free_port
-from tests.java import FEW_ROWS, PLANS_ONCE, SHORT_LIFE
-from tests.manual import ROOT, blocks, read
-from tests.reporting import count_runs
-from tests.scenarios.process import left_running, wait_for
+from tests.support.java import FEW_ROWS, PLANS_ONCE, SHORT_LIFE
+from tests.support.manual import ROOT, blocks, read
+from tests.support.process import left_running, wait_for
+from tests.support.reporting import count_runs
+from tests.support.spark_home import free_port
 
 pytestmark = pytest.mark.integration
 
@@ -143,7 +143,7 @@ def test_the_operations_page_summarizes_and_follows(user):
 
 
 def test_the_report_reads_the_lake_through_the_server(user):
-    """tests/scenarios/test_advice.py has the run with advice."""
+    """tests/scenarios/advice/test_advice.py has the run with advice."""
     user(f"{blocks(PAGE, 'sh')[-1]} --no-run --target-path target/report")
     assert "Of 6 messages: 4 released" in (user.folder / "target/report.html").read_text()
 

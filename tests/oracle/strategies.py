@@ -355,7 +355,7 @@ def far_ahead_rulesets(draw: st.DrawFn) -> Ruleset:
 @st.composite
 def with_unique_ids(draw: st.DrawFn, base: st.SearchStrategy[Ruleset]) -> Ruleset:
     """The same, in which an id that comes again within some time is a repeat."""
-    # First in, first out with it is a mode of its own (queues, in tests/scenarios/population.py).
+    # First in, first out with it is a mode of its own (queues, in tests/support/population.py).
     ruleset = draw(base.filter(lambda r: r.time_to_live_us is None and r.key_type != "arrival"))
     return replace(ruleset, unique_ids_us=draw(st.sampled_from([1, 4, 8, 1_000])))
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from pyspark.sql import SparkSession
 from tests.oracle.handing_on import Rules, Standing, may_be_handed_on
-from tests.scenarios.project import ROOT, Project
+from tests.support.project import ROOT, Project
 
 from resequencer.processing.handover import NEXT, Line, Place
 

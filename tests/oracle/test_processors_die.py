@@ -1,7 +1,7 @@
 """Processors that die at any moment, leases that end, outcomes that are lost and come again: what was handed on, in which order.
 
 Runs are the simulator of deliveries, sessions are walked as processors walk them (`Line`); only Spark and processes are left out
-(tests/scenarios/test_dying_processors.py and test_processors.py have them). Whatever happens, a message is handed on again only where its outcome was not known, or
+(tests/scenarios/delivery/test_dying_processors.py and test_processors.py have them). Whatever happens, a message is handed on again only where its outcome was not known, or
 where the simulator has another attempt; and with acknowledgements never before those in front of it were settled.
 """
 

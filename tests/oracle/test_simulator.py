@@ -524,7 +524,7 @@ def in_many(ruleset: Ruleset, clocks: list[int], *arrivals: Arrival | Claim) -> 
 
 
 def test_a_sliding_session_ends_when_nothing_has_come_for_its_timeout() -> None:
-    """tests/scenarios/test_modes.py: the second session's low key is not late, the repeat keeps the first open."""
+    """tests/scenarios/ordering/test_modes.py: the second session's low key is not late, the repeat keeps the first open."""
     ruleset = Ruleset("long", session_timeout_us=10)
     arrivals = (
         arrival(5, 0), arrival(3, 6), arrival(4, 12, "same"), arrival(4, 12, "same"), arrival(2, 23), arrival(9, 30),
@@ -546,7 +546,7 @@ def test_a_repeat_after_the_last_message_prolongs_a_sliding_session_only() -> No
 
 
 def test_a_tumbling_session_ends_its_timeout_after_its_first_message() -> None:
-    """tests/scenarios/test_modes.py: from 0 to 10 and from 12 to 22."""
+    """tests/scenarios/ordering/test_modes.py: from 0 to 10 and from 12 to 22."""
     ruleset = Ruleset("long", session_timeout_us=10, session_window="tumbling")
     arrivals = arrival(5, 0), arrival(3, 6), arrival(4, 9), arrival(2, 12), arrival(9, 15)
     for clocks in ([59], [13, 25, 59]):
@@ -584,7 +584,7 @@ def test_a_session_that_counts_down_leaves_highest_first() -> None:
 
 
 def test_what_is_due_leaves_at_the_next_tick() -> None:
-    """tests/scenarios/test_modes.py: due at 1, 7, 7, 11. 2 came at 8, a second after its turn was over."""
+    """tests/scenarios/ordering/test_modes.py: due at 1, 7, 7, 11. 2 came at 8, a second after its turn was over."""
     ruleset = Ruleset(bake_time_us=5, heartbeat_us=10)
     arrivals = arrival(1, 1), arrival(3, 2), arrival(4, 3), arrival(2, 8), arrival(5, 11)
     for clocks in ([59], [3, 7, 20, 59], [8, 9, 59]):
@@ -626,7 +626,7 @@ def test_a_sequence_closes_when_its_last_number_has_left() -> None:
 
 
 def test_stand_ins_leave_with_what_comes_after_the_gap() -> None:
-    """tests/scenarios/test_modes.py: 2 and 3 are stood in for at 7; of 6 to 9 there are too many."""
+    """tests/scenarios/ordering/test_modes.py: 2 and 3 are stood in for at 7; of 6 to 9 there are too many."""
     ruleset = Ruleset(bake_time_us=5, on_gap="stand_in", max_stand_ins=2)
     arrivals = (
         arrival(1, 1), arrival(4, 2), arrival(5, 3), arrival(10, 4), arrival(3, 8), arrival(6, 20), arrival(7, 21),
@@ -728,7 +728,7 @@ def test_with_auto_nothing_stands_in_below_the_first_release() -> None:
 
 
 def test_a_gap_that_suspends_is_never_passed_over() -> None:
-    """tests/scenarios/test_modes.py."""
+    """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(bake_time_us=5, on_gap="suspend")
     arrivals = arrival(1, 1), arrival(3, 2), arrival(2, 30), arrival(5, 31)
     for clocks in ([59], [3, 7, 20, 59]):
@@ -750,7 +750,7 @@ def test_a_sequence_is_suspended_from_the_moment_its_gap_has_baked_until_it_is_f
 
 
 def test_a_sequence_that_counts_down() -> None:
-    """tests/scenarios/test_modes.py."""
+    """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(start=5, bake_time_us=5, order="descending")
     arrivals = arrival(4, 1), arrival(5, 2), arrival(2, 3), arrival(1, 4), arrival(6, 5), arrival(3, 20)
     for clocks in ([59], [3, 8, 59]):
@@ -779,7 +779,7 @@ def test_keys_of_which_only_the_order_is_known_go_down_too() -> None:
 
 
 def test_counters_that_wrap_go_on_counting() -> None:
-    """tests/scenarios/test_modes.py."""
+    """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(start=65534, wrap_at=65536)
     arrivals = (
         arrival(65534, 1), arrival(0, 2), arrival(65535, 3), arrival(1, 4), arrival(3, 5), arrival(2, 6),
@@ -802,7 +802,7 @@ def test_a_counter_goes_whichever_way_is_shorter() -> None:
 
 
 def test_a_whole_sequence_leaves_when_its_last_number_has_its_turn() -> None:
-    """tests/scenarios/test_modes.py."""
+    """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(hold="whole_sequence")
     arrivals = arrival(2, 1), arrival(1, 2), arrival(3, 9, is_last=True)
     for clocks in ([59], [3, 8, 59]):
@@ -957,7 +957,7 @@ def test_a_claimed_message_still_says_which_is_the_last() -> None:
 
 
 def test_the_lowest_leave_for_want_of_room() -> None:
-    """tests/scenarios/test_modes.py."""
+    """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(session_size=2)
     result = in_many(ruleset, [2, 3], arrival(9, 1), arrival(5, 2), arrival(7, 3))
     assert left(result) == [(5, 3)]
@@ -979,7 +979,7 @@ def test_what_waited_only_for_those_that_left_leaves_with_them() -> None:
 
 
 def test_the_newest_of_a_run_do_not_stay() -> None:
-    """tests/scenarios/test_modes.py; a number that was turned away counts as not come."""
+    """tests/scenarios/ordering/test_modes.py; a number that was turned away counts as not come."""
     ruleset = Ruleset(session_size=2, on_overflow="bypass")
     arrivals = arrival(9, 1), arrival(5, 2), arrival(7, 3)
     result = in_many(ruleset, [2, 3], *arrivals)

@@ -30,3 +30,15 @@ def taken(content, settings, before=None, may_wait=True, name="a"):
 def fields_of(records):
     """Each record's fields, or its fault."""
     return [record.fault or json.loads(record.json or record.text) for record in records]
+
+
+PIECES = ['"', '""', "\\", "\\\\", '\\"', ",", ";", "\t", "|", "\n", "\r\n", "\n\n", " ", "}{", "]", "null", "é", "€", "x", "word", "#"]  # fmt: skip
+
+
+def damaged(data, draw):
+    data = bytearray(data)
+    for _ in range(draw.randint(1, 4)):
+        at = draw.randrange(len(data) + 1)
+        inserted = draw.choice([b"", draw.randbytes(2), draw.choice(PIECES).encode(), b"[{", b'{"a":', b"\r", b"\0"])  # fmt: skip
+        data[at : at + draw.choice([0, 1, 5, 1000])] = inserted * draw.choice([1, 1, 2, 1200])
+    return bytes(data)

@@ -7,8 +7,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 from tests.oracle.examples import TIMES
-from tests.reading.files import file_of, settings_of
-from tests.reading.test_dialects import damaged
+from tests.reading.files import damaged, file_of, settings_of
 
 from resequencer.reading.columnar import parquet_rows
 from resequencer.reading.survey import survey

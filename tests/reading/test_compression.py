@@ -49,4 +49,4 @@ def test_a_framed_snappy_file_is_a_failure():
 
 def test_zeros_in_place_of_the_end_invent_no_record():
     packed = GZIP(TEXT)
-    assert not any(read(packed[:cut].ljust(len(packed), b"\0"))[0] for cut in range(100, 2000, 20))
+    assert not any(read(packed[:cut].ljust(len(packed), b"\0"))[0] for cut in range(100, len(packed) - 8, 20))

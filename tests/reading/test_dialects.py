@@ -10,12 +10,11 @@ import re
 
 import pytest
 from tests.oracle.examples import TIMES
-from tests.reading.files import fields_of, file_of, settings_of, taken
+from tests.reading.files import PIECES, damaged, fields_of, file_of, settings_of, taken
 
 from resequencer.reading import content
 from resequencer.reading.records import records_of
 
-PIECES = ['"', '""', "\\", "\\\\", '\\"', ",", ";", "\t", "|", "\n", "\r\n", "\n\n", " ", "}{", "]", "null", "é", "€", "x", "word", "#"]  # fmt: skip
 SPELLINGS = [
     ["message_id", "sequence_id", "body"],
     ["Message Id", "Sequence Id", "Body"],
@@ -121,15 +120,6 @@ def test_a_file_that_grows_byte_by_byte_gives_each_record_once(format):
             state, found = plan.state, found + new
         assert found == read_all(data, settings_of(format), "a"), (seed, text)
         assert not state.waits
-
-
-def damaged(data, draw):
-    data = bytearray(data)
-    for _ in range(draw.randint(1, 4)):
-        at = draw.randrange(len(data) + 1)
-        inserted = draw.choice([b"", draw.randbytes(2), draw.choice(PIECES).encode(), b"[{", b'{"a":', b"\r", b"\0"])  # fmt: skip
-        data[at : at + draw.choice([0, 1, 5, 1000])] = inserted * draw.choice([1, 1, 2, 1200])
-    return bytes(data)
 
 
 @pytest.mark.parametrize("format", [*WRITERS, "text"])

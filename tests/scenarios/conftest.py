@@ -1,7 +1,7 @@
 """The fixtures of scenarios (scenario.py)."""
 
 import pytest
-from tests.scenarios.scenario_lake import ScenarioLake, changed_by_the_rebuild
+from tests.support.scenario_lake import ScenarioLake, changed_by_the_rebuild
 
 
 def scenario_of(test):

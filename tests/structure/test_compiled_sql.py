@@ -10,7 +10,7 @@ import pytest
 from dbt.artifacts.resources import InjectedCTE
 from dbt.compilation import inject_ctes_into_sql
 from lint import compiled
-from tests.scenarios.project import copy_of_project
+from tests.support.project import copy_of_project
 
 from resequencer.cli.docs import without_injected
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from tests.manual import FENCE, NEWCOMER_PATH, ROOT, blocks, read
+from tests.support.manual import FENCE, NEWCOMER_PATH, ROOT, blocks, read, settings_examples
 
 FOLDERS = ("bench", "docs", "integration_tests", "lint", "macros", "models", "python", "seeds", "tests")
 GENERATED = {"target", "dbt_packages", "logs", "results"}
@@ -43,11 +43,6 @@ def resolves(link: str, page: Path) -> bool:
 def make_targets(text: str) -> set[str]:
     commands = [*blocks(text, "sh"), *re.findall(r"`([^`]+)`", FENCE.sub("", text))]
     return set(re.findall(r"^(?:\w+=\S+ )*make ([a-z][a-z-]*)", "\n".join(commands), re.MULTILINE))
-
-
-def settings_examples(page: str) -> list[str]:
-    """The YAML blocks, and the values of --vars that are written inline."""
-    return [*blocks(read(page), "yaml"), *re.findall(r"--vars '(\{.*?\})'", read(page))]
 
 
 def test_anchors_follow_the_rules_of_github() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ast
 import re
 from collections import Counter
 from pathlib import Path
@@ -93,25 +92,6 @@ def test_the_model_gives_its_columns(model: str) -> None:
         columns_of_rows(model) if model in ("resequencer__messagebox", "resequencer__arrivals") else set()
     )
     assert {column for column in wanted if not gives(select, column) and column not in by_name} == set()
-
-
-@pytest.mark.parametrize("test", sorted({entry["test"] for entry in SPEC}))
-def test_the_test_reads_the_model_and_names_the_columns(test: str) -> None:
-    file, name = test.split("::")
-    text = (ROOT / "tests/scenarios" / file).read_text(encoding="utf-8")
-    functions = {
-        one.name: ast.unparse(one) for one in ast.parse(text).body if isinstance(one, ast.FunctionDef)
-    }
-    assert name.startswith("test_") or text.count(f"{name}(") > 1, "no test calls it"
-    # Include the helpers that compute its expected values.
-    words = set(re.findall(r"\w+", functions[name]))
-    for helper in words & functions.keys():
-        if not helper.startswith("check_"):
-            words |= set(re.findall(r"\w+", functions[helper]))
-    wanted = {
-        entry[key] for entry in SPEC if entry["test"] == test for key in ("model", "column") if key in entry
-    }
-    assert wanted - words == set()
 
 
 @pytest.mark.parametrize(

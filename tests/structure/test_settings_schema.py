@@ -10,8 +10,7 @@ import pytest
 import yaml
 from jsonschema import Draft7Validator
 from lint.variables import variable_sets
-from tests.manual import ROOT, read
-from tests.structure.test_manual import settings_examples
+from tests.support.manual import ROOT, read, settings_examples
 
 from resequencer.settings_schema import main, schema
 

@@ -9,7 +9,7 @@ from unittest.mock import MagicMock, patch
 import pyspark
 import pytest
 from dbt_common.exceptions import DbtRuntimeError
-from tests.adapter.spark_home import free_port
+from tests.support.spark_home import free_port
 
 from dbt.adapters.sparksession import session
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from tests.unit.flow_simulation import Channel, simulate
+from tests.support.flow_simulation import Channel, simulate
 
 CHANNELS = st.builds(Channel, loss=st.floats(0, 0.5), repeats=st.floats(0, 0.5), latency=st.integers(0, 30))
 MILD_CHANNELS = st.builds(

@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 from pyspark.sql import SparkSession
 from tests.advice.reference import trade_off as written_down
-from tests.advice.test_reordering import TABLE_1
+from tests.advice.reference_reordering import TABLE_1
 from tests.unit.ledger import EPOCH, Ledger
 from tests.unit.ledger import spark as spark
 

@@ -5,11 +5,11 @@ import subprocess
 import sys
 
 import pytest
-from tests.scenarios.project import ROOT
+from tests.support.project import ROOT
 
 TESTS = """
 import pytest
-from tests.reporting import count_runs
+from tests.support.reporting import count_runs
 
 def test_runs():
     count_runs(3)
@@ -24,7 +24,7 @@ def run_pytest(folder, tests, ci):
     (folder / "test_two.py").write_text(tests)
     environment = {**os.environ, "CI": ci, "PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     return subprocess.run(
-        [sys.executable, "-m", "pytest", "-p", "tests.reporting"], cwd=folder, env=environment, capture_output=True, text=True, check=False,
+        [sys.executable, "-m", "pytest", "-p", "tests.support.reporting"], cwd=folder, env=environment, capture_output=True, text=True, check=False,
     )  # fmt: skip
 
 

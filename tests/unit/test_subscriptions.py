@@ -14,7 +14,7 @@ from dbt.adapters.factory import FACTORY
 from dbt_common.exceptions import CompilationError
 from pyspark.sql import SparkSession
 from pyspark.sql.functions import expr
-from tests.scenarios.project import Project, failure_text
+from tests.support.project import Project, failure_text
 
 SUBSCRIPTIONS = "resequencer__subscriptions"
 

@@ -3,7 +3,7 @@
 import sys
 
 from pyspark.sql import SparkSession
-from tests.scenarios.project import Project
+from tests.support.project import Project
 
 from resequencer.worker_daemon import without_archives
 

@@ -1,0 +1,32 @@
+"""Reads the manual's Markdown, for the tests that check its links and run its examples."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from textwrap import dedent
+
+ROOT = Path(__file__).resolve().parents[2]
+PATH_PAGES = ("getting-started", "how-it-works", "troubleshooting", "customizing", "operations", "limits")
+NEWCOMER_PATH = ("README.md", *(f"docs/{name}.md" for name in PATH_PAGES))
+FENCE = re.compile(r"^ *```(\w*)\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
+
+
+def read(page: str | Path) -> str:
+    return (ROOT / page).read_text(encoding="utf-8")
+
+
+def blocks(text: str, language: str) -> list[str]:
+    """The fenced code blocks of one language."""
+    return [dedent(code) for found, code in FENCE.findall(text) if found == language]
+
+
+def first_table(text: str) -> list[list[str]]:
+    """The cells of the first table, header included, without backticks."""
+    header, _, *rows = re.findall(r"(?:^\|.*\n)+", text, re.MULTILINE)[0].splitlines()
+    return [[cell.strip(" `") for cell in row.split("|")[1:-1]] for row in (header, *rows)]
+
+
+def settings_examples(page: str) -> list[str]:
+    """The YAML blocks, and the values of --vars that are written inline."""
+    return [*blocks(read(page), "yaml"), *re.findall(r"--vars '(\{.*?\})'", read(page))]
