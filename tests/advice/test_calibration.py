@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import pytest
-from tests.advice.uplinks import UPLINKS, uplinks
+from tests.advice.uplinks import uplinks
+from tests.support.outside import needs_outside_data
 
 from resequencer.advice.backtest import backtest
 from resequencer.advice.bake_time import Settings
@@ -37,7 +38,7 @@ def test_intervals_hold(kind: str, target: float) -> None:
     assert row["mean_width"] < 0.1
 
 
-@pytest.mark.skipif(not UPLINKS.exists(), reason="the uplinks are not bundled")
+@needs_outside_data
 @pytest.mark.parametrize("slice_hours", [6, 24])
 def test_intervals_hold_on_real_arrivals(slice_hours: int) -> None:
     arrivals = uplinks().drop_duplicates(["sequence_id", "sequence_number"])

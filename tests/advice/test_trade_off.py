@@ -10,9 +10,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from tests.advice.reference import trade_off
-from tests.advice.uplinks import UPLINKS, uplinks
+from tests.advice.uplinks import uplinks
 from tests.oracle.contract import Arrival, Ruleset, Run
 from tests.oracle.simulator import simulate
+from tests.support.outside import needs_outside_data
 
 from resequencer.advice.history import lateness_ms
 from resequencer.advice.trade_off import bake_times_ms, interpolated
@@ -72,7 +73,7 @@ def test_late_messages_and_waits_are_the_simulators(
     assert curve["max_buffered"] == max(held, default=0)
 
 
-@pytest.mark.skipif(not UPLINKS.exists(), reason="the uplinks are not bundled")
+@needs_outside_data
 @pytest.mark.parametrize(
     ("key_type", "released", "late", "waited_ms"),
     [("sequence", 10_533, 9, 43_953_767), ("long", 16_914, 40, 905_318_470)],

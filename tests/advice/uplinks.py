@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import gzip
 import json
-from pathlib import Path
 
 import pandas as pd
-
-UPLINKS = Path(__file__).parents[2].parent / "shared" / "data" / "lorawan_uplinks.ndjson.gz"
+from tests.support.outside import UPLINKS
 
 
 def uplinks() -> pd.DataFrame:

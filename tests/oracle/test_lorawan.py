@@ -4,17 +4,16 @@ import gzip
 import json
 from collections import Counter, defaultdict
 from itertools import pairwise
-from pathlib import Path
 
 import pytest
+from tests.support.outside import UPLINKS, needs_outside_data
 
 from .contract import Arrival, Reason, Ruleset, Run
 from .simulator import simulate
 
-UPLINKS = Path(__file__).parents[2].parent / "shared" / "data" / "lorawan_uplinks.ndjson.gz"
 MINUTE_US = 60_000_000
 
-pytestmark = pytest.mark.skipif(not UPLINKS.exists(), reason="the uplinks are not bundled")
+pytestmark = needs_outside_data
 
 
 @pytest.fixture(scope="module")

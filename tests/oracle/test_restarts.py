@@ -4,14 +4,14 @@ import csv
 import gzip
 import json
 from collections import Counter, defaultdict
-from pathlib import Path
 
 import pytest
+from tests.support.outside import SHARED, needs_outside_data
 
 from .contract import Arrival, Drop, Result, Ruleset, Run
 from .simulator import simulate
 
-DATA = Path(__file__).parents[2].parent / "shared" / "data"
+DATA = SHARED / "data"
 UPLINKS = DATA / "lorawan_uplinks.ndjson.gz"
 FRAMES = DATA / "mavlink_frames.csv.gz"
 MINUTE_US = 60_000_000
@@ -178,7 +178,7 @@ MAVLINK = [
 ]
 
 
-@pytest.mark.skipif(not FRAMES.exists(), reason="the frames are not bundled")
+@needs_outside_data
 @pytest.mark.parametrize("ruleset", MAVLINK, ids=["silence", "forward"])
 def test_a_mavlink_stream_is_in_order(ruleset: Ruleset) -> None:
     with gzip.open(FRAMES, "rt", encoding="utf-8", newline="") as lines:
@@ -188,7 +188,7 @@ def test_a_mavlink_stream_is_in_order(ruleset: Ruleset) -> None:
     assert Counter(v.outcome for v in result.verdicts) == {"released": 23_894}
 
 
-@pytest.mark.skipif(not UPLINKS.exists(), reason="the uplinks are not bundled")
+@needs_outside_data
 def test_lorawan_uplinks_by_device_alone() -> None:
     """No frame in an epoch with another session's, and none released twice."""
     grouped: dict[str, list[tuple[Arrival, str]]] = defaultdict(list)

@@ -4,6 +4,7 @@ import os
 from collections import Counter
 
 import pytest
+from tests.support.outside import NO_OUTSIDE_DATA
 
 _uncounted_runs = 0
 _runs_by_file = Counter()
@@ -30,7 +31,8 @@ def pytest_make_collect_report():
 
 
 def without_skip(report):
-    if report.skipped and os.environ.get("CI") and not hasattr(report, "wasxfail"):
+    is_expected = hasattr(report, "wasxfail") or NO_OUTSIDE_DATA in str(report.longrepr)
+    if report.skipped and os.environ.get("CI") and not is_expected:
         report.outcome, report.longrepr = "failed", f"In CI a skipped test fails. {report.longrepr[2]}"
     return report
 

@@ -5,6 +5,7 @@ import subprocess
 import sys
 
 import pytest
+from tests.support.outside import NO_OUTSIDE_DATA
 from tests.support.project import ROOT
 
 TESTS = """
@@ -40,3 +41,8 @@ def test_a_skipped_file_fails_in_ci(tmp_path):
     done = run_pytest(tmp_path, "import pytest; pytest.importorskip('no_such_package')", "true")
     assert done.returncode == pytest.ExitCode.INTERRUPTED
     assert "In CI a skipped test fails" in done.stdout
+
+
+def test_missing_outside_data_is_a_skip_even_in_ci(tmp_path):
+    done = run_pytest(tmp_path, TESTS.replace("no browser", NO_OUTSIDE_DATA), "true")
+    assert (done.returncode, "1 skipped" in done.stdout) == (0, True)

@@ -14,13 +14,14 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 from tests.support.cases import PREFIX, REF, answers, check_answers, check_outlets
+from tests.support.outside import SHARED, needs_outside_data
 from tests.support.project import ROOT, Project, spark_settings
 from tests.support.scenario_lake import read_views
 from tests.support.tables import OUTLETS
 
 from dbt.adapters.sparksession.landing import survey
 
-ORDINARY = ROOT.parent / "shared" / "ordinary_files"
+ORDINARY = SHARED / "ordinary_files"
 CASES = {path.stem: json.loads(path.read_text()) for path in sorted(ROOT.glob("tests/cases/inputs/*.json"))}
 AS_OF = "2026-03-05T00:00:00Z"
 
@@ -85,7 +86,7 @@ def decode(project, shown="message_id, body, undecodable", **settings):
     return [tuple(row) for row in rows], "\n".join(said)
 
 
-@pytest.mark.skipif(not ORDINARY.exists(), reason="the ordinary files are not beside this checkout")
+@needs_outside_data
 @pytest.mark.parametrize(("format", "folders"), [("csv", ["csv", "names"]), ("json", ["json"])])
 def test_the_ordinary_files_give_the_clean_result(project, format, folders):
     project.format = format

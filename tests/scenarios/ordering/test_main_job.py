@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 from pyspark.sql import Row
-from tests.support.project import ROOT, Project
+from tests.support.outside import UPLINKS, needs_outside_data
+from tests.support.project import Project
 from tests.support.records import message
 from tests.support.tables import OUTLETS, TABLES, contents
 
-UPLINKS = ROOT.parent / "shared" / "data" / "lorawan_uplinks.ndjson.gz"
 COLUMNS = {
     "sequence_id": "concat(dev_eui, '/', devaddr)",
     "sequence_number": "fcnt",
@@ -39,7 +39,6 @@ WAYS: dict[str, tuple[dict[str, Any], dict[str, int], int]] = {
         {"released": 16914, "bypass/late": 40}, 905_318_470,
     ),
 }  # fmt: skip
-uplinks = pytest.mark.skipif(not UPLINKS.exists(), reason="the real arrivals are not beside this checkout")
 
 
 def views(*names: str) -> tuple[str, ...]:
@@ -79,7 +78,7 @@ def is_as_counted(project: Project, line_count: int) -> None:
     assert project.query("select count(*) as n from {s}.resequencer__nohit")[0]["n"] == 0
 
 
-@uplinks
+@needs_outside_data
 def test_real_arrivals_in_one_run(project: Project) -> None:
     lines = gzip.decompress(UPLINKS.read_bytes()).decode().splitlines()
     project.land("uplinks.ndjson.gz", three_ways(lines))
@@ -91,7 +90,7 @@ def test_real_arrivals_in_one_run(project: Project) -> None:
     assert {row["ruleset"]: row["n"] for row in sequences} == dict.fromkeys(WAYS, 58)
 
 
-@uplinks
+@needs_outside_data
 @pytest.mark.long(part="inputs")
 def test_real_arrivals_cut_in_five(new_project: Callable[[], Project]) -> None:
     lines = gzip.decompress(UPLINKS.read_bytes()).decode().splitlines()

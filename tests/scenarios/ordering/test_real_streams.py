@@ -6,16 +6,16 @@ import csv
 import gzip
 import json
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.support.outside import SHARED, needs_outside_data
 from tests.support.project import Project
 
-DATA = Path(__file__).parents[3].parent / "shared" / "data"
+DATA = SHARED / "data"
 
 pytestmark = [
-    pytest.mark.skipif(not DATA.exists(), reason="the streams are not bundled"),
+    needs_outside_data,
     pytest.mark.long(part="inputs"),
 ]
 

@@ -10,10 +10,10 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
-import pytest
-from tests.support.project import ROOT, Project
+from tests.support.outside import SHARED, needs_outside_data
+from tests.support.project import Project
 
-TRACES = ROOT.parent / "shared" / "sortnode_traces"
+TRACES = SHARED / "sortnode_traces"
 EPOCH = datetime(2026, 1, 1, tzinfo=UTC)
 KINDS = ("static_", "bake_", "dyn_", "claim_")
 OUTLETS = {"done": "released", "bypass": "bypass", "failure": "failure", "nohit": "nohit"}
@@ -148,7 +148,7 @@ def rows_of(path: Path) -> list[dict[str, str]]:
         return list(csv.DictReader(file))
 
 
-@pytest.mark.skipif(not TRACES.exists(), reason="SortNode's traces are not beside this checkout")
+@needs_outside_data
 def test_every_message_leaves_where_and_in_the_order_sortnode_sent_it(project: Project) -> None:
     replayed = traces()
     assert len(replayed) == 32
