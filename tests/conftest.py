@@ -28,27 +28,22 @@ DRIVER_MEMORY = "6g"
 # What starts Sparks of its own comes first and what takes seconds last: so both workers have something to do to the end.
 ORDER = ("cli", "adapter", "scenarios", "browser", "oracle", "advice", "structure", "reading", "unit")
 # These start first. At the end one of them would leave the other worker idle.
-LONGEST = ("shared_lake", "test_upgrade.py", "test_exactness.py", "test_messagebox_random.py")
+LONGEST = ("shared_lake", "test_exactness.py", "test_messagebox_random.py", "test_messagebox_ordered.py")
 
-# `make test` has the shared lake of scenarios, and these lakes of random sequences.
-QUICK = ("tests/scenarios/ordering/test_exactness.py", "tests/scenarios/routing/test_messagebox_random.py")
+# The only lake of `make test`.
+QUICK = "test_plain_sequences_agree_with_the_oracle"
 PARTS = ("mutants", "ordering", "routing", "oracle", "inputs", "kills", "servers", "histories", "messagebox")
 
 
-def is_in_shared_lake(item) -> bool:
-    scenario = item.get_closest_marker("scenario")
-    return scenario is not None and not scenario.args[0].is_alone
-
-
 def is_integration(item) -> bool:
-    """Whether a test needs Spark, a process or a browser, and is not in a lake of `make test`."""
+    """Whether a test needs Spark, a process or a browser, and is not the lake of `make test`."""
     fixtures = set(item.fixturenames)
     is_slow = (
         ("lake" in fixtures and "call_macro" not in fixtures)
         or fixtures & {"spark", "new_project", "server"}
         or item.nodeid.startswith(("tests/adapter/", "tests/browser/"))
     )
-    return bool(is_slow) and not item.nodeid.startswith(QUICK) and not is_in_shared_lake(item)
+    return bool(is_slow) and item.name != QUICK
 
 
 @cache
@@ -65,6 +60,8 @@ class GroupScheduling(LoadScopeScheduling):
         # These share no fixture, and one worker would need over an hour for them.
         if "::test_a_large_population" in nodeid:
             return nodeid
+        if "::test_a_broken_formula" in nodeid:  # the mutants of a population share a control
+            return nodeid.partition(": ")[0]
         return group_of(self.config.rootpath / nodeid.partition("::")[0])
 
 
@@ -87,7 +84,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 @pytest.fixture(scope="session")
-def lake(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Iterator[Path]:
+def lake(request, tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Iterator[Path]:
     """Home of a lake in a temporary folder; the environment points dbt to it."""
     home = tmp_path_factory.mktemp("lake")
     os.environ["RESEQUENCER_HOME"] = str(home)
@@ -100,6 +97,9 @@ def lake(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Iterator[P
     os.environ.setdefault("RESEQUENCER_SHUFFLE_PARTITIONS", "2")
     os.environ["RESEQUENCER_JAVA_OPTIONS"] = f"{LONG_LIFE} {PLANS_ONCE}"
     os.environ["RESEQUENCER_DRIVER_MEMORY"] = DRIVER_MEMORY
+    if not any(item.get_closest_marker("integration") for item in request.session.items):
+        os.environ["RESEQUENCER_JAVA_OPTIONS"] += " -Xms1500m -Xmn600m"
+        os.environ["RESEQUENCER_DRIVER_MEMORY"] = "1500m"
     root = Path(__file__).resolve().parents[1]
     previous = Path.cwd()
     os.chdir(root)

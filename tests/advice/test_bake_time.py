@@ -190,7 +190,8 @@ def test_a_tail_is_followed_beyond_what_was_seen_and_said_so() -> None:
     advice = advise(history, 1.0, Settings(target_late_rate=1e-4), 0.05)
     assert advice.basis == "fitted_tail"
     assert advice.lower_ms is not None
-    assert advice.upper_ms is None or advice.lower_ms <= 100_000 <= advice.upper_ms
+    assert advice.upper_ms is not None
+    assert advice.lower_ms <= 100_000 <= advice.upper_ms
     assert advice.advised_ms is not None
     assert 100_000 < advice.advised_ms <= 10 * history.bake_times_ms[-1]
     # Far beyond, nothing is said.

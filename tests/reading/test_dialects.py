@@ -124,6 +124,7 @@ def test_a_file_that_grows_byte_by_byte_gives_each_record_once(format):
 
 @pytest.mark.parametrize("format", [*WRITERS, "text"])
 def test_damaged_files_end_and_each_fault_names_its_file(format):
+    faulty, sound = set(), set()
     for seed in range(200 * TIMES):
         draw = random.Random(seed)
         text, name = draw.choice([WRITERS.get(format, random_json), random_csv])(random_records(draw), draw)
@@ -131,8 +132,10 @@ def test_damaged_files_end_and_each_fault_names_its_file(format):
         options = draw.choice([{}, {}, {"header": "false"}, {"sep": "||"}, {"escape": "\\"}, {"quote": ""}])
         settings = settings_of(format, options, max_record_size=1000, splits=format == "text")
         for record in read_all(data, settings, name):
+            (faulty if record.fault else sound).add(seed)
             record.text.encode(errors="surrogateescape")
             (record.json or "").encode()
             assert record.fault is None or f"(file file:/landing/{name}".encode() in record.fault.encode(), (
                 seed
             )
+    assert min(len(faulty), len(sound)) > 20 * TIMES

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -301,3 +302,10 @@ def test_rows_are_given_only_fields_that_they_have() -> None:
 
 def test_this_project_has_no_faults() -> None:
     assert {check: texts for check, texts in Project(ROOT).faults().items() if texts} == {}
+
+
+def test_no_test_module_is_imported():
+    pattern = re.compile(r"^\s*(from|import) tests\b.*\btest_", re.MULTILINE)
+    assert [
+        path for path in Path(__file__).parents[1].rglob("*.py") if pattern.search(path.read_text())
+    ] == []

@@ -66,7 +66,7 @@ def check_outlets(tables, expect):
         ] == order
     for name, wanted in expect.get("times", {}).items():
         ((_, row),) = verdicts[name]
-        assert shown(row["arrived_at"]) in ({wanted} if name in expect["read"] else {wanted, None}), name
+        assert shown(row["arrived_at"]) == wanted, (name, shown(row["arrived_at"]))
 
 
 def check_answers(found, expect):

@@ -60,6 +60,8 @@ DEEP = [nested(990, "lists"), nested(700, "objects"), nested(150, "objects"), ne
 # One of each kind: a first file for each of them in each place takes a while.
 KINDS = [None, "null", '"n/a"', "0.1", "9" * 40, "1e400", "true", "[]", "{}", '[1, "a", {"x": null}]', '{"a": 1, "a": 2}', TWINS, *DEEP]  # fmt: skip
 ALL = [*VALUES, TWINS, *DEEP]
+# Only these values may cost their record all its other fields.
+REJECTED_WHOLE = []
 
 
 def good(id: str, **fields: Any) -> str:
@@ -90,12 +92,12 @@ def decode(project: Project) -> dict[str, Decoded]:
     return {fields.pop("id"): fields for fields in found}
 
 
-def differing(found: Decoded, wanted: Decoded, place: Place) -> Decoded:
+def differing(found: Decoded, wanted: Decoded, place: Place, value: str | None) -> Decoded:
     """What a record with a value in a place has in columns that are not made of it, where that is not as in a good one."""
-    if (found["undecodable"] or "").startswith("the record"):
-        return {}  # it is none
+    if value in REJECTED_WHOLE and (found["undecodable"] or "").startswith("the record"):
+        return {}
     return {
-        column: value
-        for column, value in found.items()
-        if column not in {"undecodable", *PLACES[place]} and value != wanted[column]
+        column: decoded
+        for column, decoded in found.items()
+        if column not in {"undecodable", *PLACES[place]} and decoded != wanted[column]
     }

@@ -12,13 +12,17 @@ from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any, ClassVar
+from unittest.mock import patch
 from uuid import uuid4
 
+import pytest
 from dbt.adapters.factory import FACTORY
 from dbt.cli.main import dbtRunner, dbtRunnerResult
 from dbt.contracts.graph.manifest import Manifest
 from dbt.contracts.graph.nodes import SqlNode
+from dbt_common.exceptions import CompilationError
 from pyspark.errors import PySparkRuntimeError
 from pyspark.sql import Row, SparkSession
 from tests.support.manifests import Edit, edited, load, put_into_schema
@@ -233,6 +237,24 @@ class Project:
         result = self.invoke("run", *arguments, **variables)
         assert not result.success
         return failure_text(result)
+
+    def start_error(self, full_refresh: bool = False, **variables: Any) -> str:
+        """Why the start hook refuses these settings on this lake. It needs neither a run nor a new parse."""
+        self.start_spark()
+        assert self.invoke("parse").success
+        adapter = FACTORY.lookup_adapter("sparksession")
+        given = {f"resequencer__{name}": value for name, value in self._settings(variables).items()}
+        as_in_a_run = {
+            "flags": SimpleNamespace(WHICH="run", FULL_REFRESH=full_refresh),
+            "selected_resources": ["model.resequencer.resequencer__ledger"],
+        }
+        with (
+            patch.dict(adapter.config.cli_vars, given),
+            adapter.connection_named("hook"),
+            pytest.raises(CompilationError) as raised,
+        ):
+            adapter.execute_macro("validate_settings", self.manifest, "resequencer", as_in_a_run)
+        return str(raised.value)
 
     def compiled(self, texts: Iterable[str]) -> list[str]:
         """What Jinja makes of each text, compiled at once."""

@@ -486,19 +486,19 @@ def test_one_value_in_a_first_file_changes_no_other_record(
     project.land("part-1.json", [good("first"), spoilt("bad", place, value), good("last")])
     found = decode(project)
     assert found["first"] == found["last"] == GOOD
-    assert differing(found["bad"], GOOD, place) == {}
+    assert differing(found["bad"], GOOD, place, value) == {}
 
 
 def test_a_field_that_is_there_twice_and_one_value_change_no_other_record(project: Project) -> None:
     # For the doubled field Spark infers nothing, and records are looked at one by one.
     project.variables["columns"] = one_value.COLUMNS
     doubled = good("doubled")[:-1] + ', "flag": false}'
-    bad = {f"bad-{number}": place for number, place in enumerate(PLACES)}
-    lines = [spoilt(id, place, DEEP[1 + number % 3]) for number, (id, place) in enumerate(bad.items())]
+    bad = {f"bad-{number}": (place, DEEP[1 + number % 3]) for number, place in enumerate(PLACES)}
+    lines = [spoilt(id, *change) for id, change in bad.items()]
     project.land("part-1.json", [good("first"), doubled, *lines, good("last")])
     found = decode(project)
     assert found["first"] == found["doubled"] == found["last"] == GOOD
-    wrong = {id: differing(found[id], GOOD, place) for id, place in bad.items()}
+    wrong = {id: differing(found[id], GOOD, *change) for id, change in bad.items()}
     assert {id: columns for id, columns in wrong.items() if columns} == {}
 
 
@@ -506,18 +506,18 @@ def test_one_value_in_a_later_file_changes_no_other_record(project: Project) -> 
     project.variables["columns"] = one_value.COLUMNS
     project.land("part-1.json", [good("first")])
     assert decode(project) == {"first": GOOD}
-    spoilt_by: dict[str, Place] = {}
+    spoilt_by = {}
     for place in PLACES:
         for value in ALL:
             number = len(spoilt_by)
-            spoilt_by[f"bad-{number}"] = place
+            spoilt_by[f"bad-{number}"] = place, value
             bad = spoilt(f"bad-{number}", place, value)
             project.land(f"part-{number + 2}.json", [good(f"good-{number}"), bad])
     found = decode(project)
     assert len(found) == 2 * len(spoilt_by) + 1
     assert [id for id in found if id not in spoilt_by and found[id] != GOOD] == []
-    wrong = {id: differing(found[id], GOOD, place) for id, place in spoilt_by.items()}
-    assert {id: columns for id, columns in wrong.items() if columns} == {}
+    wrong = {id: differing(found[id], GOOD, *change) for id, change in spoilt_by.items()}
+    assert not (values := {str(spoilt_by[id][1])[:30] for id in wrong if wrong[id]}), str(values)
 
 
 @pytest.mark.parametrize("first", [True, False])

@@ -44,9 +44,8 @@ def numbers(ranges: list[tuple[int, int]]) -> set[int]:
     return {number for start, end in ranges for number in range(start, end + 1)}
 
 
-@pytest.mark.long(part="histories")
-def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Project) -> None:
-    runs = 5
+@pytest.mark.parametrize("runs", [2, pytest.param(5, marks=pytest.mark.long(part="histories"))])
+def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Project, runs: int) -> None:
     project.leaves_out = []
     project.variables = {
         # A buffer that overruns stops the run.
@@ -72,7 +71,7 @@ def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Proj
             arrivals += [message("s", number, tick, properties={"producer": "p"}) for number in arriving]
         throttled = throttled or producer.last_sent < producer.ready
         project.land(f"{run}.json", arrivals)
-        project.run(*(STORED if run > 1 else ()), as_of=at(run * INTERVAL))
+        project.run(*(STORED if run > 1 else ("--select", "+path:models/flow")), as_of=at(run * INTERVAL))
 
         told = window(project)
         assert told == expected.run()
@@ -104,6 +103,8 @@ def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Proj
     tested = project.invoke("test", "--select", "int_resequencer__resend_requests,test_type:unit")
     assert tested.success, failure_text(tested)
     assert throttled
+    if runs == 2:
+        return
     # The ledger is rebuilt; what was asked for stands.
     clock = at(runs * INTERVAL)
     before = requests(project)

@@ -18,6 +18,7 @@ from typing import Any
 import pytest
 from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
+from tests.support import records
 from tests.support.process import ProcessProject, kill_while_writing, left_running, wait_for
 from tests.support.project import LEFT_OUT, Project
 from tests.support.tables import STORED, stored_differences
@@ -152,6 +153,19 @@ def kill_in_ledger(victim: ProcessProject, settings: dict[str, Any]) -> set[Path
     )
     assert orphans
     return orphans
+
+
+def test_a_run_that_is_killed_while_it_writes_loses_and_doubles_nothing(project, tmp_path):
+    victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
+    project.land("a.json", [records.message(number, 0) for number in (2, 1, 4)])
+    ledger = victim.warehouse() / "resequencer__ledger"
+    assert kill_while_writing(victim.start(*LEDGER), "incremental model lake.resequencer__ledger", ledger)
+    victim.continue_in(project)
+    project.land("b.json", [records.message(3, 1)])
+    project.run(*LEDGER)
+    assert project.query(
+        "select sequence_number, release_position from {s}.resequencer__ledger where disposition in ('released', 'bypass') order by 1"
+    ) == [(1, 1), (2, 2), (3, 3), (4, 4)]
 
 
 def test_a_first_run_and_one_with_carried_state_are_killed_while_they_write(new_project, tmp_path):

@@ -8,7 +8,9 @@ from pathlib import Path
 
 import pytest
 from pyspark.sql import SparkSession
+from tests.support.process import tables_of
 from tests.support.project import Project, failure_text
+from tests.support.records import message
 from tests.support.tables import table_contents
 
 RULESETS = [{"name": "short", "bake_time": "30s"}]
@@ -143,3 +145,26 @@ def test_outcomes_are_not_waited_for_longer_than_retain(project: Project, tmp_pa
     assert [tuple(row) for row in project.query(rejected)] == [("m-0-2", "unknown_message")]
     result = project.invoke("test", "--exclude", "test_type:unit", as_of=minute(8), **settings)
     assert result.success, failure_text(result)
+
+
+def test_a_run_reads_no_history_and_the_cleanup_merges_and_forgets(project):
+    """Each batch releases one message. Batches 1 and 2 are merged, and then expire together."""
+    project.variables = {"tidy_every": 2, "retain": "15m", "as_of": "newest"}
+    released = "select sequence_number, batch_group from {s}.resequencer__ledger where disposition = 'released' order by 1"
+
+    def run(number):
+        project.land(f"{number}.json", [message(number, 10 * number)])
+        project.run_again()
+
+    run(1)
+    run(2)
+    assert project.query(released) == [(1, 2), (2, 2)]
+    history = list(tables_of(project).glob("resequencer__ledger/disposition=released/*/*.parquet"))
+    assert history
+    hidden = [file.rename(file.with_suffix(".hidden")) for file in history]
+    run(3)
+    for file in hidden:
+        file.rename(file.with_suffix(".parquet"))
+    run(4)
+    assert project.query(released) == [(3, 4), (4, 4)]
+    assert "resequencer__retain has removed the batches before 3" in project.start_error(full_refresh=True)

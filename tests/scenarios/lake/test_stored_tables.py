@@ -10,7 +10,7 @@ import pytest
 from dbt.adapters.factory import FACTORY
 from dbt_common.exceptions import DbtRuntimeError
 from pyspark.sql import SparkSession
-from tests.support.project import Project, failure_text
+from tests.support.project import Project
 from tests.support.records import message
 
 from dbt.adapters.sparksession import connections
@@ -48,13 +48,12 @@ def commits(tables):
     return sorted(tables.glob("*/_delta_log/*.json"))
 
 
-def refusal(project, tables):
-    """Why a run stops; it must not have written anything."""
+def refusal(project, tables, in_a_run=False):
+    """Why the start hook or a run stops; it must not have written anything."""
     before = commits(tables)
-    failed = project.invoke("run", *ARRIVALS)
-    assert not failed.success
+    said = project.refusal(*ARRIVALS) if in_a_run else project.start_error()
     assert commits(tables) == before
-    return failure_text(failed)
+    return said
 
 
 def test_a_lake_continues_without_its_catalog_and_cleans_up_only_old_files(project, tables):
@@ -118,7 +117,7 @@ def test_an_overwrite_of_the_whole_table_is_refused(project, tables, after):
 
     project.callbacks = [change_mode]
     project.land("b.json", [message(3, 30)])
-    assert f"{OVERWRITE_MODE} is not dynamic" in refusal(project, tables)
+    assert f"{OVERWRITE_MODE} is not dynamic" in refusal(project, tables, in_a_run=True)
 
 
 def test_the_adapter_replaces_only_files_that_were_never_committed(project, tables, monkeypatch):

@@ -7,7 +7,7 @@ import shutil
 
 from tests.support.process import ProcessProject, kill_while_writing, tables_of
 from tests.support.project import failure_text
-from tests.support.releases import FORMAT_1, FORMAT_2, Step, write_lake
+from tests.support.releases import FORMAT_1, FORMAT_2, NEWEST, Step, write_lake
 
 # The second run forgets the first batch. The third, under this code, forgets nothing.
 RETENTION = {"retain": "1h", "tidy_every": 2}
@@ -54,6 +54,24 @@ def assert_still_shown(project, before):
 
 def by_id(project, view, *columns):
     return {row["message_id"]: tuple(row.get(column) for column in columns) for row in shown(project, view)}
+
+
+def test_a_lake_of_the_newest_release_continues_with_its_files_in_another_place(project, tmp_path):
+    before = write_lake(
+        NEWEST, project, [Step(FIRST, [message("a-1", "08:00"), message("a-3", "08:01")])], ["released"]
+    )
+    project.landing = shutil.copytree(
+        project.landing, tmp_path / "moved" / "landing", copy_function=shutil.copy
+    )
+    Step(SECOND, [message("a-2", "10:00")]).land(project)
+    project.run_for("released", "bypass", as_of=SECOND)
+    assert_still_shown(project, before)
+    assert by_id(project, "released", "batch_id", "release_position") == {
+        "a-1": (1, 1),
+        "a-2": (2, 2),
+        "a-3": (2, 3),
+    }
+    assert shown(project, "bypass") == []
 
 
 FORMAT_1_STEPS = [

@@ -7,7 +7,7 @@ A case is a JSON file:
                  which the database raw is one of the case's own
   expect         verdicts: {message_id: "outlet [reason] [@ when]"}; queries: [{sql, rows}], with {{ ref() }};
                  order: {"ruleset/sequence": [message_id]}, as they are released;
-                 times: {message_id: its arrival time, or else a failure; null: a failure}, of which `read` must not fail
+                 times: {message_id: its arrival time, or null for a failure}
 
 A case that sets only rulesets is a scenario of the shared lake. Its rulesets match by the property `case`, and its ids are its own.
 Its times are shifted so that its first run is at SECOND. Its second run is at END. Other cases have a lake of their own.

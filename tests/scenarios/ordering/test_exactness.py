@@ -51,6 +51,7 @@ def test_plain_sequences_agree_with_the_oracle(project):
     written = read_schema(urlsplit(newest[0]).path).names
     assert "body" in written
     assert "attempt" not in written, "no delivery is tracked, so the files need no such column"
+    project.test("--select", *DATA_TESTS, "--indirect-selection", "cautious", rulesets=rulesets(population))
     rebuild_and_compare(project, population, clocks)
 
 

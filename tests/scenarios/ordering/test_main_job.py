@@ -260,7 +260,7 @@ def test_relation_is_read_where_it_lies(project: Project, history: History) -> N
     assert "resequencer__arrivals" not in tables
 
     # Positions in files, in numbers and in time: after one kind, another would find nothing new.
-    said = project.refusal(as_of=AFTER_ALL, arrivals_cursor="arrived_at")
+    said = project.start_error(as_of=AFTER_ALL, arrivals_cursor="arrived_at")
     assert "tracked by timestamps, but they were tracked by whole numbers" in said
-    said = replace(history.project, variables=project.variables).refusal(as_of=AFTER_ALL)
+    said = replace(history.project, variables=project.variables).start_error(as_of=AFTER_ALL)
     assert "tracked by whole numbers, but they were taken from resequencer__landing" in said

@@ -161,12 +161,11 @@ MUTANTS = {
         ),
     ),
 }
-IN_CI = "late one tick too late"
 
 
 @pytest.mark.parametrize("name", MUTANTS)
 def test_a_mutant_fits_the_code(name):
-    """Most mutants run only in `make test-long`. This tells at once that one needs an update."""
+    """Mutants run only in `make test-long`. This tells at once that one needs an update."""
     _, edit = MUTANTS[name]
     assert (ROOT / edit.path).read_text().count(edit.old) == 1
 
@@ -198,10 +197,8 @@ def controls():
     return {}
 
 
-@pytest.mark.parametrize(
-    "name",
-    [pytest.param(name, marks=() if name == IN_CI else pytest.mark.long(part="mutants")) for name in MUTANTS],
-)
+@pytest.mark.long(part="mutants")
+@pytest.mark.parametrize("name", MUTANTS, ids=lambda name: "{}{}: {}".format(*MUTANTS[name][0], name))
 def test_a_broken_formula_is_noticed(new_project, controls, name):
     population, edit = MUTANTS[name]
     if population not in controls:

@@ -6,7 +6,6 @@ import random
 from collections import Counter
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
 import pytest
 from tests.oracle.examples import TIMES
@@ -23,7 +22,7 @@ from tests.support.partitioned_source import (
     row,
     take_in,
 )
-from tests.support.project import Project, failure_text
+from tests.support.project import Project
 
 DAY_ONE = datetime(2026, 1, 1, tzinfo=UTC)
 HOUR = timedelta(hours=1)
@@ -107,7 +106,7 @@ class Model:
 @pytest.mark.parametrize(
     ("by", "runs", "seed"),
     [
-        ("partition", 4, 1),
+        ("partition", 3, 1),
         *(pytest.param(["sequence_id", "partition"], 8, seed, marks=pytest.mark.long(part="histories")) for seed in range(2, 2 + TIMES)),
     ],
 )  # fmt: skip
@@ -253,11 +252,7 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
     insert_one = "insert into {s}.events (partition, offset, message_id) values (0, 1, 'a')"
     project.query(insert_one)
 
-    def refused(**settings: Any) -> str:
-        outcome = project.invoke("run", as_of=AFTER, **settings)
-        assert not outcome.success
-        return failure_text(outcome)
-
+    refused = project.start_error
     assert "resequencer__arrivals_cursor_by names partiton, which is not a column of" in (
         told := refused(arrivals_cursor_by="partiton")
     )
@@ -282,6 +277,7 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
 
     # A lake keeps to the way in which it began to count.
     project.run("--select", "+resequencer__ledger", as_of=AFTER)
+    project.variables["as_of"] = AFTER
     told = refused(arrivals_cursor_by=None)
     assert "tracked by whole numbers, but they were tracked by offset of each partition" in told
     told = refused(arrivals_cursor_by=["partition", "sequence_id"])

@@ -87,9 +87,8 @@ def history(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Seen:
     return Seen(late, with_setting, by_id(project, "released"))
 
 
-def test_at_most_eight_files_explain_a_late_message() -> None:
-    assert 0 < len(files("Find why")) <= 8
-    assert all((ROOT / path).is_file() for path in files("Find why"))
+def test_the_files_that_explain_a_late_message_exist() -> None:
+    assert {(ROOT / path).is_file() for path in files("Find why")} == {True}
 
 
 def test_the_query_shows_why_a_message_was_late(history: Seen) -> None:

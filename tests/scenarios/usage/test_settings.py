@@ -941,11 +941,11 @@ def test_settings_that_do_not_fit_the_lake(project: Project) -> None:
         ({"advice": True, "throughput": throughput}, ["resequencer__throughput.attempts cannot be read", "outcome"]),
     ]  # fmt: skip
     for settings, told in refused:
-        text = project.refusal("--select", "resequencer__ledger", **settings)
+        text = project.start_error(**settings)
         assert all(words in text for words in told), text
     # A rebuild may change the rulesets, at the same clock. Without advice nothing reads the attempts.
-    project.run("--full-refresh", rulesets=[{"name": "b"}], throughput=throughput)
-    assert project.verdict_counts() == {"released": 3}
+    project.run("--full-refresh", *LEDGER, rulesets=[{"name": "b"}], throughput=throughput)
+    assert len(project.query("select 1 from {s}.resequencer__ledger where disposition = 'released'")) == 3
 
 
 def test_no_room_may_stop_the_run(project: Project) -> None:

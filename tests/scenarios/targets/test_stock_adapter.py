@@ -1,0 +1,58 @@
+"""The package on stock dbt-spark, in a process that cannot import the bundled adapter or any of our Python."""
+
+import json
+import os
+import subprocess
+import sys
+
+from pyspark.sql import SparkSession
+from tests.support.process import tables_of
+from tests.support.project import ROOT
+from tests.support.records import message
+from tests.support.reporting import count_runs
+from tests.support.tables import contents, stored_differences
+from tests.support.warm_spark import ATTACH, warm_spark
+
+DBT = """
+import sys
+sys.modules["resequencer"] = sys.modules["dbt.adapters.sparksession"] = None
+from dbt.cli.main import dbtRunner
+sys.exit(not dbtRunner().invoke(sys.argv[1:]).success)
+"""
+VIEWS = ("released", "pending")
+
+
+def test_stock_dbt_spark_gives_what_the_bundled_adapter_gives(project, new_project, tmp_path):
+    stock = new_project()
+    project.variables = {
+        "rulesets": [{"name": "all", "bake_time": "10m"}],
+        "python_models": False,
+        "as_of": "newest",
+    }
+    settings = {"landing": {"format": "json", "path": str(project.landing)}, **project.variables}
+    arguments = [
+        "run", "--target", "plain", "--target-path", tmp_path / "target", "--log-level-file", "none", "--no-write-json",
+        "--vars", json.dumps({f"resequencer__{name}": value for name, value in settings.items()}),
+    ]  # fmt: skip
+    runs = [
+        ([message(1, 0), message(3, 1), message(5, 2), "not json"], [f"+resequencer__{view}" for view in VIEWS], [1]),
+        ([message(2, 3), message(4, 30), message(7, 31)], ["resequencer__arrivals", "resequencer__ledger"], [1, 2, 3, 5]),
+    ]  # fmt: skip
+    for number, (records, models, released) in enumerate(runs):
+        project.land(f"{number}.json", records)
+        project.run("--select", *models)
+        count_runs()
+        with warm_spark(project) as gateway:
+            done = subprocess.run(
+                [sys.executable, "-c", ATTACH + DBT, *arguments, "--select", *models],
+                cwd=ROOT, env={**os.environ, **gateway, "RESEQUENCER_SCHEMA": stock.schema}, capture_output=True, text=True,
+            )  # fmt: skip
+        assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-1000:]
+        assert "Registered adapter: spark=" in done.stdout
+        numbers = stock.query(
+            "select sequence_number from {s}.resequencer__released order by release_position"
+        )
+        assert [row[0] for row in numbers] == released
+        for view in VIEWS:
+            assert contents(stock, view) == contents(project, view) != []
+    assert stored_differences(SparkSession.active().sql, project.schema, tables_of(stock)) == []
