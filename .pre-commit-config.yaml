@@ -20,7 +20,7 @@ repos:
         pass_filenames: false
       - id: sqlfluff
         name: sqlfluff
-        entry: env RESEQUENCER_HOME=target/lint .venv/bin/sqlfluff lint models tests
+        entry: make lint-changed
         language: system
         types: [sql]
         pass_filenames: false

@@ -104,8 +104,7 @@ lint-changed lint-sources lint-compiled: export RESEQUENCER_JAVA_OPTIONS := -XX:
 lint-sources: tools
 	RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint models tests
 
-# sqlfluff over the models and tests that differ from the last commit, or are new.
-lint-changed: tools
+lint-changed: tools ## Run sqlfluff on the SQL files that differ from the last commit.
 	@changed=$$({ git diff --name-only --relative --diff-filter=d HEAD; git ls-files --others --exclude-standard; } 2>/dev/null \
 		| grep -E '^(models|tests)/.*[.]sql$$'); \
 	[ -z "$$changed" ] || RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint $$changed
@@ -146,15 +145,15 @@ TWO_WORKERS := -n 2 --no-loadscope-reorder --durations=20
 
 test: tools ## Run the quick checks and tests. ARGS="-k name" runs only that test, of any suite but the long one.
 ifeq ($(value ARGS),)
-	@$(MAKE) --no-print-directory --jobs=2 $(IN_ONE_PIECE) lint-rest lint-changed
+	@$(MAKE) --no-print-directory lint-rest
 	$(PYTEST) -m 'not long and not integration' $(TWO_WORKERS)
 else
 	$(PYTEST) -m 'not long' $(value ARGS)
 endif
 
-test-integration: tools ## Run all SQL lints, dbt build, and the tests with lakes, processes and servers of their own.
+test-integration: tools ## Run sqlfluff, dbt build, and the tests with lakes, processes and servers of their own.
 ifeq ($(value ARGS),)
-	$(call TOGETHER,classes lint-sources lint-compiled browser broker)
+	$(call TOGETHER,build lint-sources browser broker)
 	$(PYTEST) -m 'integration and not long' $(TWO_WORKERS)
 else
 	@$(MAKE) --no-print-directory browser broker
@@ -162,7 +161,7 @@ else
 endif
 
 # tests/README.md describes the parts. TIMES=5 makes populations and soaks five times as large.
-PARTS := mutants ordering routing oracle inputs kills servers histories messagebox
+PARTS := mutants ordering routing oracle inputs kills servers histories messagebox variants files sources targets releases lint
 PART ?= $(PARTS)
 TIMES ?= 1
 # pytest exits with 5 if it has selected no test. With ARGS that is no failure of a part.
@@ -176,6 +175,7 @@ test-long: tools ## Run the tests that CI leaves out, part by part. PART=mutants
 			RESEQUENCER_TIMES_EXAMPLES=$$((5 * $(TIMES))) $(BIN)/pytest tests/oracle tests/reading -n 2 -m 'not long' --timeout 0 $(value ARGS) \
 				|| $(NONE_SELECTED) || failed=1; \
 		fi; \
+		[ $$part != lint ] || $(MAKE) --no-print-directory lint-compiled || failed=1; \
 		RESEQUENCER_TIMES_EXAMPLES=$(TIMES) $(PYTEST) -m "long(part='$$part')" $(TWO_WORKERS) --timeout 0 $(value ARGS) \
 			|| $(NONE_SELECTED) || failed=1; \
 	done; [ -z "$$failed" ]

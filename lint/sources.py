@@ -1,4 +1,4 @@
-"""Lint the source SQL of models and tests: sqlfluff, without sqlparse's limit on a model's length.
+"""Lint the source SQL of all models and tests: sqlfluff, without sqlparse's limit on a model's length.
 
 dbt lifts that limit in its own commands (`--sqlparse`), but not when sqlfluff calls its compiler. The limit
 would reject steps whose macros expand to long SQL.
@@ -12,7 +12,10 @@ from functools import cache, lru_cache
 from sqlfluff.cli.commands import cli
 from sqlfluff.core.parser import BaseSegment
 from sqlfluff.utils.reflow.depthmap import DepthMap
+from sqlfluff_templater_dbt.templater import DbtTemplater
 from sqlparse.engine import grouping
+
+from resequencer.cli.docs import EVERY_MODEL
 
 RECURSION = 20_000
 """sqlfluff parses recursively, with about twenty calls for each level of nested functions."""
@@ -36,6 +39,8 @@ def main() -> None:
     grouping.MAX_GROUPING_TOKENS = sys.maxsize
     sys.setrecursionlimit(RECURSION)
     share_depths()
+    # sqlfluff skips disabled models, and its own file cannot hold the nested variables that enable them.
+    DbtTemplater._get_cli_vars = lambda _: dict(EVERY_MODEL)
     cli()
 
 

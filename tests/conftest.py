@@ -32,7 +32,23 @@ LONGEST = ("shared_lake", "test_exactness.py", "test_messagebox_random.py", "tes
 
 # The only lake of `make test`.
 QUICK = "test_plain_sequences_agree_with_the_oracle"
-PARTS = ("mutants", "ordering", "routing", "oracle", "inputs", "kills", "servers", "histories", "messagebox")
+PARTS = (
+    "mutants",
+    "ordering",
+    "routing",
+    "oracle",
+    "inputs",
+    "kills",
+    "servers",
+    "histories",
+    "messagebox",
+    "variants",
+    "files",
+    "sources",
+    "targets",
+    "releases",
+    "lint",
+)
 
 
 def is_integration(item) -> bool:

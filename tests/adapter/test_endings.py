@@ -41,6 +41,7 @@ def test_a_signal_ends_an_embedded_run(number: signal.Signals, where: str, tmp_p
         fcntl.lockf(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)  # raises where Java still has it
 
 
+@pytest.mark.long(part="targets")
 def test_a_java_that_is_killed_is_said(tmp_path: Path) -> None:
     process = started(small_project(tmp_path / "project", spark_settings(tmp_path), ENDLESS))
     listed = subprocess.run(

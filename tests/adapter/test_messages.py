@@ -115,6 +115,7 @@ def test_lake_in_use_is_said_where_only_derby_noticed(tmp_path: Path) -> None:
     assert "macro.dbt_sparksession." in (project / "target" / "manifest.json").read_text()
 
 
+@pytest.mark.long(part="targets")
 def test_server_that_cannot_be_reached(tmp_path: Path) -> None:
     remote = f"sc://127.0.0.1:{free_port()}"
     finished = run_dbt(small_project(tmp_path / "project", {"spark.remote": remote}), "run")
@@ -129,6 +130,7 @@ exit 1
 """
 
 
+@pytest.mark.long(part="targets")
 @pytest.mark.parametrize(
     ("java_home", "said"),
     [
@@ -149,6 +151,7 @@ def test_no_suitable_java(java_home: str, said: list[str], tmp_path: Path) -> No
     assert "Traceback" not in finished.stdout + finished.stderr
 
 
+@pytest.mark.long(part="targets")
 def test_a_java_that_cannot_start(tmp_path: Path) -> None:
     settings = spark_settings(tmp_path) | {"spark.driver.memory": "99999999g"}
     finished = run_dbt(small_project(tmp_path / "project", settings), "run")
@@ -164,6 +167,7 @@ def test_other_methods_are_refused(tmp_path: Path) -> None:
     assert "type: sparksession knows only method: session and method: thrift" in finished.stdout
 
 
+@pytest.mark.long(part="targets")
 def test_plain_dbt_spark_is_untouched(project: Project, tmp_path: Path) -> None:
     plain = small_project(tmp_path / "project", {}, type="spark")
     with warm_spark(project) as gateway:

@@ -142,12 +142,14 @@ def test_the_operations_page_summarizes_and_follows(user):
     assert following.returncode == 0
 
 
+@pytest.mark.long(part="targets")
 def test_the_report_reads_the_lake_through_the_server(user):
     """tests/scenarios/advice/test_advice.py has the run with advice."""
     user(f"{blocks(PAGE, 'sh')[-1]} --no-run --target-path target/report")
     assert "Of 6 messages: 4 released" in (user.folder / "target/report.html").read_text()
 
 
+@pytest.mark.long(part="targets")
 def test_the_docs_need_neither_the_users_lake_nor_its_columns(user):
     user("resequencer docs --target-path target/docs --select +stg_resequencer__records")
     assert "resequencer__released" in (user.folder / "target/docs/static_index.html").read_text()

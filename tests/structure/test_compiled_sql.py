@@ -18,6 +18,7 @@ MACRO = Path("macros/decode/as_integer.sql")
 MODEL = "stg_resequencer__records"
 
 
+@pytest.mark.long(part="lint")
 @pytest.mark.parametrize(
     ("sound", "faulty", "code"),
     [("try_cast(", "TRY_CAST(", "CP03"), ("case", "case case when", "PRS"), (None, None, None)],
@@ -68,6 +69,7 @@ def test_ephemeral_models_are_taken_out_again(query: str) -> None:
     assert without_injected(whole, injected) == query
 
 
+@pytest.mark.long(part="lint")
 def test_each_ephemeral_model_is_a_file_of_its_own(lake: Path, tmp_path: Path) -> None:
     project = copy_of_project(tmp_path / "project")
     folder = project / "models" / "ordering"

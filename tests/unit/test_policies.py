@@ -20,6 +20,8 @@ from resequencer.advice.on_spark.lateness import lateness_by_ruleset, lateness_b
 from resequencer.advice.on_spark.policies import what_if
 from resequencer.advice.on_spark.reordering import reordering
 
+pytestmark = pytest.mark.long(part="oracle")
+
 POLICIES = (
     "policy string, ruleset string, order_group string, target_late_rate double, target_confidence double,"
     " late_cost double, wait_cost double, is_sequence boolean, bake_us bigint, start_number bigint, step bigint,"

@@ -3,6 +3,8 @@
 import pytest
 from tests.support.delivery_records import message, moment, outcome
 
+pytestmark = pytest.mark.long(part="histories")
+
 NUMBERS = range(1, 201)
 
 

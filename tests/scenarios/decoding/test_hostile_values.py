@@ -46,6 +46,7 @@ def check(project: Project, landed: int, good: set[str]) -> None:
     }  # fmt: skip
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.usefixtures("compiled_queries")
 @pytest.mark.usefixtures("verdicts_only")
 def test_one_hostile_value_touches_no_other_record(project: Project) -> None:
@@ -114,6 +115,7 @@ HOSTILE_KEYS = [
 ]  # fmt: skip
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.usefixtures("verdicts_only")
 def test_a_hostile_key_touches_no_other_record(project: Project) -> None:
     """Whatever a key's type: the record has a verdict, now and after a rebuild, and the others leave in order."""
@@ -196,6 +198,7 @@ def assert_spark_is_quoted(project: Project) -> None:
     assert all("timestamp_millis(at), where" in detail and "long overflow" in detail for detail in details)
 
 
+@pytest.mark.long(part="files")
 def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
     project.format = "parquet"
     project.landing = project.landing / "a folder+"
@@ -265,6 +268,7 @@ def test_times_out_of_range_within_other_values(project: Project) -> None:
     assert json.loads(rows["bad"]["body"])["seen"] == {"a": str(largest)}
 
 
+@pytest.mark.long(part="files")
 def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:
     # Numbers, texts, times, lists, maps and what is within them, each in the type that a file gives it.
     project.format = "parquet"
@@ -384,6 +388,7 @@ def test_what_the_first_file_shows_of_types_stops_nothing(project: Project) -> N
     assert found["after doubled key"]["properties"] == tagged | {"c": "4"}
 
 
+@pytest.mark.long(part="files")
 def test_a_line_of_csv_with_too_many_columns(project: Project) -> None:
     project.format = "csv"
     project.variables = {"columns": {"arrived_at": "timestamp_millis(received)"}}
@@ -395,6 +400,7 @@ def test_a_line_of_csv_with_too_many_columns(project: Project) -> None:
     assert project.take_in("sequence_number, reason") == [(1, None), (None, "undecodable"), (2, None)]
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.parametrize("compiled", [True, False])
 def test_a_map_that_raises_leaves_nothing_to_the_next_record(
     project: Project, request: pytest.FixtureRequest, compiled: bool
@@ -429,6 +435,7 @@ def test_a_map_that_raises_leaves_nothing_to_the_next_record(
     assert all("cannot be computed" in row["detail"] for row in failed)
 
 
+@pytest.mark.long(part="files")
 def test_what_an_object_gets_later_has_the_type_in_which_it_comes(project: Project) -> None:
     project.variables["columns"] = {
         "message_type": "case when meta.prio > meta.quota then 'high' else 'low' end"
@@ -440,6 +447,7 @@ def test_what_an_object_gets_later_has_the_type_in_which_it_comes(project: Proje
     assert project.take_in("sequence_number, message_type") == [(1, "low"), (2, "low")]
 
 
+@pytest.mark.long(part="files")
 def test_a_schema_with_names_that_need_quotes(project: Project) -> None:
     schema = "at bigint, meta struct<`a b`:bigint,`c,d:e`:string>"
     project.variables = {
@@ -461,20 +469,20 @@ GOOD = {
     "properties": {"deep": "8", "first": '{"t":1767225600000,"x":"c"}'},
 }  # fmt: skip
 # Where the types of fields are inferred, each of these has stopped the run and all to come.
-IN_CI: list[tuple[Place, str | None]] = [
+KNOWN_TRAPS: list[tuple[Place, str | None]] = [
     (("unmapped",), DEEP[0]), (("meta",), DEEP[1]), (("meta",), TWINS), (("items", 0), TWINS), (("meta",), '"n/a"'), (("items", 0, "t"), '"n/a"'),
 ]  # fmt: skip
-OTHERS = [(place, value) for place in PLACES for value in KINDS if (place, value) not in IN_CI]
-ONE_VALUE = IN_CI + random.Random(1).sample(OTHERS, min(20 * TIMES, len(OTHERS)))
+OTHERS = [(place, value) for place in PLACES for value in KINDS if (place, value) not in KNOWN_TRAPS]
+ONE_VALUE = KNOWN_TRAPS + random.Random(1).sample(OTHERS, min(20 * TIMES, len(OTHERS)))
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.parametrize(
     ("place", "value"),
     [
         pytest.param(
             *one,
             id=f"{'.'.join(map(str, one[0]))}-{(one[1] or 'left out')[:20]}-{len(one[1] or '')}",
-            marks=() if one in IN_CI else pytest.mark.long(part="inputs"),
         )
         for one in ONE_VALUE
     ],
@@ -489,6 +497,7 @@ def test_one_value_in_a_first_file_changes_no_other_record(
     assert differing(found["bad"], GOOD, place, value) == {}
 
 
+@pytest.mark.long(part="files")
 def test_a_field_that_is_there_twice_and_one_value_change_no_other_record(project: Project) -> None:
     # For the doubled field Spark infers nothing, and records are looked at one by one.
     project.variables["columns"] = one_value.COLUMNS
@@ -520,6 +529,7 @@ def test_one_value_in_a_later_file_changes_no_other_record(project: Project) -> 
     assert not (values := {str(spoilt_by[id][1])[:30] for id in wrong if wrong[id]}), str(values)
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.parametrize("first", [True, False])
 def test_an_expression_reads_numbers_and_names_as_a_path_does(project: Project, first: bool) -> None:
     project.variables["columns"] = one_value.COLUMNS
@@ -547,6 +557,7 @@ def test_an_expression_reads_numbers_and_names_as_a_path_does(project: Project, 
     assert {id: row for id, row in found.items() if id and row != GOOD} == {}
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.usefixtures("verdicts_only")
 def test_options_of_a_function_stay_a_map(project: Project) -> None:
     columns = {

@@ -33,13 +33,17 @@ from tests.support.tables import VERDICTS
 
 RECIPES = all_recipes()
 # One of each kind of page: changes of a database, documents in lines, a log, a device.
-IN_CI = ("debezium-postgres", "edi-x12", "kafka", "mavlink")
+ALSO_SMALL = ("debezium-postgres", "edi-x12", "kafka", "mavlink")
 
 
 @pytest.mark.parametrize(
     ("recipe", "size"),
     [
-        *(pytest.param(one, "small", id=one.name) for one in RECIPES if one.name in IN_CI),
+        *(
+            pytest.param(one, "small", id=one.name, marks=pytest.mark.long(part="files"))
+            for one in RECIPES
+            if one.name in ALSO_SMALL
+        ),
         *(
             pytest.param(one, "large", id=f"{one.name}-large", marks=pytest.mark.long(part="inputs"))
             for one in RECIPES
@@ -135,7 +139,7 @@ def test_recipes_over_spark_connect(tmp_path: Path) -> None:
     """The same tests in a process of their own, as a process has one kind of Spark session."""
     with connect_server(tmp_path, memory="4g") as server:
         tests = f"{__file__}::test_a_recipe_gives_what_its_page_says"
-        chosen = "not long" if TIMES == 1 else "long"
+        chosen = "not long(part='inputs')" if TIMES == 1 else "long"
         aside = f"{Path(__file__).with_name('test_set_aside.py')}::test_a_text_that_is_too_long_for_a_pattern"
         done = subprocess.run(
             [sys.executable, "-m", "pytest", "-q", "-m", chosen, aside, tests],

@@ -162,6 +162,7 @@ def read_a_table(project):
     }  # fmt: skip
 
 
+@pytest.mark.long(part="files")
 def test_bad_rows_of_a_table_with_subscriptions(project):
     read_a_table(project)
     project.variables["subscriptions"] = [{"name": "all", "match": "all"}]

@@ -290,6 +290,7 @@ def test_times_by_a_pattern(session: SparkSession, expressions: dict[str, str]) 
         assert not differences(texts, read(session, expressions[name], texts), keys), name
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.parametrize("format", ["json", "csv"])
 def test_one_fraction_in_a_first_file_rounds_no_large_number(project: Project, format: str) -> None:
     """Nor does one large number make whole numbers of its neighbours."""

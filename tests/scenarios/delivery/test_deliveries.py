@@ -59,7 +59,7 @@ def all_rules(retries: list[tuple[int, int]], silences: list[tuple[int, int]]) -
     return [Rules(delivery, policy, *retry, *silence) for delivery, policy, retry, silence in kinds]
 
 
-IN_CI = [
+IN_SHORT = [
     *all_rules([(1, 0), (3, 2)], [(0, 0), (15, 0)]),
     *(
         Rules(delivery, "suspend", expire_after=15, suspends_after=5)
@@ -67,7 +67,7 @@ IN_CI = [
     ),
 ]
 AT_LENGTH = all_rules([(1, 0), (2, 0), (2, 3), (3, 0), (3, 3)], [(0, 0), (15, 0), (15, 5)])
-BY_NAME = {rules.name: rules for rules in (*IN_CI, *AT_LENGTH)}
+BY_NAME = {rules.name: rules for rules in (*IN_SHORT, *AT_LENGTH)}
 
 
 @pytest.fixture
@@ -290,10 +290,11 @@ def states(project: Project, table: str, batch: str) -> list[tuple[Any, ...]]:
     return [tuple(row) for row in rows]
 
 
+@pytest.mark.long(part="routing")
 @pytest.mark.parametrize(
     ("rulesets", "clocks", "count"),
     [
-        (IN_CI, (35, 60), 8),
+        (IN_SHORT, (35, 60), 8),
         pytest.param(AT_LENGTH, (8, 14, 22, 30, 41, 60), 20 * TIMES, marks=pytest.mark.long(part="routing")),
     ],
     ids=["short", "long"],

@@ -31,6 +31,8 @@ from resequencer.processing.messages import Message
 from resequencer.processing.outcomes import REDELIVERED
 from resequencer.processing.processor import Processor
 
+pytestmark = pytest.mark.long(part="routing")
+
 HOUR = 3600
 UNACKNOWLEDGED = {"delivery": "unacknowledged"}
 STANDS_IN = {"bake_time": "1ms", "on_gap": "stand_in", "stand_in": {"body": "##sequence_number##"}}

@@ -224,6 +224,7 @@ def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
         Folder("s3://bucket/deliveries")
 
 
+@pytest.mark.long(part="routing")
 def test_an_ordinary_run_has_no_leases(project: Project) -> None:
     listed = project.invoke("ls", "--select", "resequencer__leases")
     assert listed.success

@@ -16,6 +16,7 @@ from tests.support.tables import OUTLETS, VERDICTS, contents
 AFTER = "2026-03-02T00:00:00Z"
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.parametrize(
     ("files", "properties"),
     [(100, 100_000), pytest.param(1000, 1_000_000, marks=pytest.mark.long(part="inputs"))],
@@ -91,6 +92,7 @@ def taken_in(project: Project) -> tuple[Counter[str], list[str], int]:
     return Counter(row["group_key"] for row in rows if not row["reason"]), sorted(broken), len(failed)
 
 
+@pytest.mark.long(part="files")
 def test_broken_csv(project: Project) -> None:
     project.format = "csv"
     header = "sequence_id,sequence_number,arrived_at,body"

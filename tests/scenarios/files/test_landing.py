@@ -13,6 +13,7 @@ from tests.support.records import message
 AFTER = "2026-03-02T00:00:00Z"
 
 
+@pytest.mark.long(part="files")
 def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
     project.format = "csv"
     project.land(
@@ -48,6 +49,7 @@ def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
     ]
 
 
+@pytest.mark.long(part="files")
 def test_csv_with_comments_and_a_column_of_any_name(project: Project) -> None:
     project.variables["landing"] = {
         "format": "csv",
@@ -65,6 +67,7 @@ def test_csv_with_comments_and_a_column_of_any_name(project: Project) -> None:
     assert project.take_in("body, reason", columns={"body": "upper(_corrupt)"}) == [("A", None), ("B", None)]
 
 
+@pytest.mark.long(part="files")
 def test_parquet_text_and_what_a_column_of_doubles_makes_of_numbers(project: Project) -> None:
     project.format = "parquet"
     frame = pd.DataFrame(
@@ -83,6 +86,7 @@ def test_parquet_text_and_what_a_column_of_doubles_makes_of_numbers(project: Pro
     ]  # fmt: skip
 
 
+@pytest.mark.long(part="files")
 def test_parquet_files_of_one_run_may_have_a_column_in_several_types(project: Project) -> None:
     project.format = "parquet"
     columns = {"message_type": "cast(v as string)", "properties": "map('x', upper(meta.x))"}
@@ -152,6 +156,7 @@ def test_text_is_decoded_by_expressions(project: Project) -> None:
     ]  # fmt: skip
 
 
+@pytest.mark.long(part="files")
 def test_each_file_once_with_odd_names_and_fields_that_come_and_go(project: Project) -> None:
     columns = {
         "sequence_number": "details.number",
@@ -218,6 +223,7 @@ def warnings(project: Project, **settings: Any) -> list[str]:
     return [call.args[0].msg for call in warned.call_args_list]
 
 
+@pytest.mark.long(part="files")
 def test_what_is_read_otherwise_than_meant_is_warned_of(project: Project) -> None:
     """A glob that has never matched; a session that an action does not set."""
     project.variables["landing"] = {"format": "json", "path": f"{project.landing}/*"}

@@ -169,6 +169,7 @@ def test_an_upload_may_be_renamed_during_the_listing(project, call_macro):
     assert [row.state for row in listed.collect()] == ["visible"]
 
 
+@pytest.mark.long(part="files")
 def test_a_glob_reads_nothing_hidden_and_may_be_emptied(project: Project) -> None:
     landing = project.landing
     project.variables = {

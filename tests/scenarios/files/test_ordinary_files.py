@@ -52,6 +52,7 @@ def lakes_of_cases():
     return list(lakes.values())
 
 
+@pytest.mark.long(part="files")
 @pytest.mark.parametrize("names", lakes_of_cases(), ids="+".join)
 def test_cases_from_the_field(project, names):
     cases = [CASES[name] for name in names]
@@ -157,6 +158,7 @@ def test_files_that_change(project):
     )
 
 
+@pytest.mark.long(part="files")
 def test_a_clean_file_that_grows_during_the_run_is_left_to_the_next(project):
     file = project.landing / "a.json"
     put(file, line("a1"))
@@ -205,6 +207,7 @@ def test_stored_times_and_envelopes_in_remote_storage(project):
     ]
 
 
+@pytest.mark.long(part="files")
 def test_large_records_are_streamed_and_a_truncated_line_is_held_back(project):
     project.variables["landing"] = {
         "format": "csv",
@@ -245,6 +248,7 @@ def test_parquet_with_times_in_nanoseconds(project):
     ]
 
 
+@pytest.mark.long(part="files")
 def test_large_parquet_files_are_decoded_without_parsing_and_give_the_same(project):
     project.format = "parquet"
     at = datetime(2026, 3, 4, 10, 0, 1, 123456)
@@ -283,6 +287,7 @@ def test_avro_files_of_two_schemas_and_a_truncated_one(project, tmp_path):
     assert fault.startswith("the file cannot be read to its end")
 
 
+@pytest.mark.long(part="files")
 def test_csv_without_python_is_right_or_a_failure(project: Project):
     project.variables = {
         "landing": {"format": "csv", "path": str(project.landing), "options": {"Encoding": "UTF-8"}},

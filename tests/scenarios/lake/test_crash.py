@@ -168,6 +168,7 @@ def test_a_run_that_is_killed_while_it_writes_loses_and_doubles_nothing(project,
     ) == [(1, 1), (2, 2), (3, 3), (4, 4)]
 
 
+@pytest.mark.long(part="kills")
 def test_a_first_run_and_one_with_carried_state_are_killed_while_they_write(new_project, tmp_path):
     draw, undisturbed, files = random.Random(1), new_project(), None
     for number in range(2):

@@ -67,6 +67,7 @@ def test_overtaken_requests_change_nothing(project: Project) -> None:
     assert_refused(project, requests, statement)
 
 
+@pytest.mark.long(part="kills")
 def test_a_table_that_another_first_run_creates_is_not_replaced(project: Project) -> None:
     # The other run comes in after dbt has looked for the table, and before it creates it.
     looked = "{%- set ingest = new_ingest() -%}"

@@ -73,6 +73,7 @@ def test_runs_of_some_models(project: Project, undisturbed: list[Contents]) -> N
     assert contents(project) == undisturbed[1]
 
 
+@pytest.mark.long(part="kills")
 def test_a_model_that_fails_in_the_middle(project: Project) -> None:
     before = {"released": 3, "pending/waiting_for_predecessor": 1, "failure/undecodable": 1}
     after = before | {"released": 6, "bypass/after_last": 1}

@@ -35,6 +35,7 @@ def land_minute(project: Project, number: int) -> None:
     project.land(f"{number:03}.json", [*endless, *ended, "not json"])
 
 
+@pytest.mark.long(part="histories")
 def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
     tidied, plain = new_project(), new_project()
     plain.landing = tidied.landing
@@ -70,6 +71,7 @@ def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
     assert {tuple(row) for row in groups} == {("batch", 8), ("released", 8)}
 
 
+@pytest.mark.long(part="histories")
 def test_what_is_older_than_retain_is_forgotten(project: Project) -> None:
     settings = {"rulesets": RULESETS, "tidy_every": 2, "keep_versions": "0s", "retain": "1m"}
     for number in range(6):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 
+import pytest
 from tests.support.process import ProcessProject, kill_while_writing, tables_of
 from tests.support.project import failure_text
 from tests.support.releases import FORMAT_1, FORMAT_2, NEWEST, Step, write_lake
@@ -98,6 +99,7 @@ AFTER_FORMAT_1 = Step(
 )  # fmt: skip
 
 
+@pytest.mark.long(part="releases")
 def test_a_lake_of_format_1_is_migrated_and_continues(project, tmp_path):
     rulesets = [
         {"name": "ticks", "match": {"properties": [{"time": "."}]}, "key": "##time##", "key_type": "time", "bake_time": "15m"},
@@ -148,6 +150,7 @@ def test_a_lake_of_format_1_is_migrated_and_continues(project, tmp_path):
     assert tested.success, failure_text(tested)
 
 
+@pytest.mark.long(part="releases")
 def test_a_lake_of_format_2_with_subscriptions_continues(project, new_project):
     subscriptions = [
         {"name": "work", "match": {"sequence_id": "job"}, "delivery": "acknowledged"},

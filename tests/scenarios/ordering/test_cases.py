@@ -87,6 +87,7 @@ def test_a_case(seen, name):
     check_answers(seen.looked, expect)
 
 
+@pytest.mark.long(part="variants")
 @pytest.mark.parametrize("name", [name for name in CASES if name not in SHARED])
 def test_a_case_with_settings_of_its_own(project, name):
     case = json.loads(re.sub(r"\braw\b", f"{project.schema}_raw", json.dumps(CASES[name])))

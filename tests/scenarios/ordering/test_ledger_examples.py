@@ -113,6 +113,7 @@ def texts(session: SparkSession, columns: list[str], query: str) -> Counter[str]
     return Counter(text for (text,) in rows)
 
 
+@pytest.mark.long(part="variants")
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_a_ledger_is_as_its_example_says(project: Project, root: Path, name: str) -> None:
     example = EXAMPLES[name]

@@ -78,6 +78,7 @@ def is_as_counted(project: Project, line_count: int) -> None:
     assert project.query("select count(*) as n from {s}.resequencer__nohit")[0]["n"] == 0
 
 
+@pytest.mark.long(part="variants")
 @needs_outside_data
 def test_real_arrivals_in_one_run(project: Project) -> None:
     lines = gzip.decompress(UPLINKS.read_bytes()).decode().splitlines()
@@ -189,12 +190,14 @@ def history(lake, tmp_path_factory) -> History:
     return History(project, after)
 
 
+@pytest.mark.long(part="variants")
 def test_a_bake_time_of_zero(history: History) -> None:
     """No ruleset has keys of which only the order is known. A bake time of zero must not ask for their columns."""
     assert history.released("10:30", "zero") == [(2, "10:00")]
     assert history.rows("10:30", "bypass", "zero", "sequence_number", "reason") == [(1, "late")]
 
 
+@pytest.mark.long(part="variants")
 def test_a_run_with_nothing_new_changes_nothing_but_its_clock_counts(history: History) -> None:
     for table in TABLES:
         first, second = (sorted(map(str, history.after[clock][table])) for clock in ("10:30", "10:40"))
@@ -204,12 +207,14 @@ def test_a_run_with_nothing_new_changes_nothing_but_its_clock_counts(history: Hi
     assert set(history.project.query(counts_from)) == {("10:40",)}
 
 
+@pytest.mark.long(part="variants")
 def test_a_silence_and_a_changed_setting_are_each_reason_enough_for_a_batch(history: History) -> None:
     assert history.rows("11:20", "failure", "silent", "reason") == [("expired",)]
     assert history.rows("11:20", "pending", "silent", "reason") == []
     assert history.released("11:30", "held") == [(2, "11:30")]
 
 
+@pytest.mark.long(part="variants")
 def test_malformed_records_fail_and_the_good_around_them_pass(history: History) -> None:
     failures = history.after["10:30"]["failure"]
     reasons = {row["message_id"]: row["reason"] for row in failures if len(row["message_id"]) != 32}
@@ -231,6 +236,7 @@ def test_malformed_records_fail_and_the_good_around_them_pass(history: History) 
     assert history.rows("10:30", "pending", "beyond-double", "sequence_number") == [(2**53 + 1,)]
 
 
+@pytest.mark.long(part="variants")
 def test_relation_is_read_where_it_lies(project: Project, history: History) -> None:
     project.query("create schema {s}")
     project.query(

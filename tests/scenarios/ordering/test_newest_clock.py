@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from tests.support.project import Project
+
+pytestmark = pytest.mark.long(part="histories")
 
 RULESETS: list[dict[str, Any]] = [
     {"name": "devices", "match": {"properties": [{"from": "^device$"}]}, "max_ahead": "1h"},

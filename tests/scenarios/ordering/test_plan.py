@@ -16,6 +16,8 @@ from tests.support.project import Project
 from dbt.adapters.sparksession.session import compute_once, forget
 from dbt.adapters.sparksession.steps import computed_once
 
+pytestmark = pytest.mark.long(part="variants")
+
 RULESETS = [{"name": "all", "bake_time": "10s"}]
 # Steps that are planned only for some actions.
 STEPS = ("resend_targets", "epochs_assigned", "reopens_folded", "release_positions_offset")

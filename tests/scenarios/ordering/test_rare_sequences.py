@@ -3,6 +3,7 @@
 import random
 from itertools import pairwise
 
+import pytest
 from tests.oracle.contract import Arrival, Drop, Ruleset
 from tests.oracle.strategies import HIGHEST_BIGINT, LOWEST_BIGINT
 from tests.support.population import Sequence, disagreements, moment, rulesets, run_and_compare
@@ -77,6 +78,7 @@ RARE = [
 ]  # fmt: skip
 
 
+@pytest.mark.long(part="variants")
 def test_suspensions_and_rare_sequences_agree_with_the_oracle(project: Project) -> None:
     population = [far_first(seed) for seed in range(SEQUENCES)]
     results = [sequence.result(CLOCKS) for sequence in population]

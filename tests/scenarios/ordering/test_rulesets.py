@@ -248,6 +248,7 @@ def handed_over_count(project: Project) -> int:
     return count
 
 
+@pytest.mark.long(part="variants")
 def test_the_first_of_many_rulesets_wins(project: Project) -> None:
     """So many that they are looked up by value: as if one pattern after the other were tried."""
     rulesets: list[dict[str, Any]] = [

@@ -10,6 +10,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
+import pytest
 from tests.support.outside import SHARED, needs_outside_data
 from tests.support.project import Project
 
@@ -148,6 +149,7 @@ def rows_of(path: Path) -> list[dict[str, str]]:
         return list(csv.DictReader(file))
 
 
+@pytest.mark.long(part="variants")
 @needs_outside_data
 def test_every_message_leaves_where_and_in_the_order_sortnode_sent_it(project: Project) -> None:
     replayed = traces()

@@ -20,6 +20,7 @@ from tests.support.messagebox import (
 from tests.support.project import Project
 
 
+@pytest.mark.long(part="messagebox")
 def test_reports_that_name_less_or_more(project: Project) -> None:
     """Outcomes by a message_id alone, an unsubscribe by values alone, a reroute that names a subscription.
 

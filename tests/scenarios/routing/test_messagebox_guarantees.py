@@ -113,6 +113,7 @@ def where(row: Any) -> tuple[int, int]:
     return row["intake"], row["place"]
 
 
+@pytest.mark.long(part="messagebox")
 def test_m1_every_message_is_somewhere(history: History) -> None:
     """M1: at every commit each message is in references, or is a routing failure, or waits for the clock; the rest is in failure."""
     assert len(history.commits) == 3
@@ -140,6 +141,7 @@ def test_m1_every_message_is_somewhere(history: History) -> None:
     assert records[0]["n"] == len(history.published) + len(refused)
 
 
+@pytest.mark.long(part="messagebox")
 def test_m2_a_subscription_gets_a_message_once(history: History) -> None:
     """M2: a message and a subscription are together once, but for instance subscriptions: those once for each instance."""
     for commit in history.commits:
@@ -172,6 +174,7 @@ def failures(project: Project, *selected: str) -> dict[str, int]:
     return {one.node.name: one.failures for one in results}
 
 
+@pytest.mark.long(part="messagebox")
 def test_m7_rows_belong_together(history: History) -> None:
     """M7: what the text joins is there on both sides (rows 62 and 64), and no instance is there for nothing."""
     rows = {table: [json.loads(row) for row in texts] for table, texts in history.contents.items()}
@@ -209,12 +212,14 @@ def test_m7_rows_belong_together(history: History) -> None:
     assert {row["state"] for row in rows["instances"]} == {4, 8, 32, 256}
 
 
+@pytest.mark.long(part="messagebox")
 def test_no_row_is_there_twice(history: History) -> None:
     found = failures(history.box.project, "path:models/messagebox,test_name:unique_together")
     assert len(found) > 5
     assert {name: count for name, count in found.items() if count} == {}
 
 
+@pytest.mark.long(part="messagebox")
 def test_the_tests_of_a_lake_notice(history: History) -> None:
     """Of M1, M2 and M7: they find what is lost, what is there twice, and an instance that has lost its message, and nothing else."""
     project, query = history.box.project, history.box.project.query

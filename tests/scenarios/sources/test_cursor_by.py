@@ -29,6 +29,7 @@ HOUR = timedelta(hours=1)
 Place = tuple[int | None, int]  # partition, offset
 
 
+@pytest.mark.long(part="sources")
 def test_each_row_is_read_once(project: Project) -> None:
     create(project)
     # One partition lags far behind the other.
@@ -165,6 +166,7 @@ VALUES = [
 ]  # fmt: skip
 
 
+@pytest.mark.long(part="sources")
 def test_columns_of_all_types_are_read_as_in_the_table(project: Project) -> None:
     create(project, TYPES, columns=DECODER, rulesets=[{"name": "all", "bake_time": "1h"}])
     project.query(

@@ -20,6 +20,7 @@ from tests.support.partitioned_source import (
 from tests.support.project import Project
 
 
+@pytest.mark.long(part="sources")
 def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Project) -> None:
     create(project, arrivals_lookback=2)
     insert(project, *(row(partition, offset) for partition in (0, 1) for offset in (100, 101, 102)))
@@ -48,6 +49,7 @@ def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Proje
     assert not missed(project)
 
 
+@pytest.mark.long(part="sources")
 @pytest.mark.usefixtures("verdicts_only")
 def test_what_retain_has_forgotten_is_not_new_beside_a_missed_row(project: Project) -> None:
     create(project, arrivals_lookback=2, tidy_every=2, keep_versions="0s", retain="1m")

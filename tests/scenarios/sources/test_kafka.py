@@ -55,6 +55,7 @@ def refusal(project: Project, **variables: Any) -> str:
     return failure_text(project.invoke("run", "--select", "resequencer__arrivals", **variables))
 
 
+@pytest.mark.long(part="sources")
 @pytest.mark.usefixtures("verdicts_only")
 def test_each_committed_record_has_one_verdict(
     project: Project, broker: Broker, monkeypatch: pytest.MonkeyPatch
@@ -232,6 +233,7 @@ def test_holes_and_deleted_topics_stop_no_run_but_lost_records_do(
     assert "greater than the resolved end offset" in refusal(project, landing=assigned)
 
 
+@pytest.mark.long(part="sources")
 def test_a_pattern_with_a_starting_time_and_quiet_partitions(
     project: Project, broker: Broker, way: str
 ) -> None:
@@ -299,6 +301,7 @@ def test_a_password_reaches_the_broker_and_no_log(project, broker, call_macro, w
 
 
 # The first kill comes while records are taken in, and every other one while they are decided.
+@pytest.mark.long(part="sources")
 @pytest.mark.parametrize(
     ("count", "kills"),
     [(400, 1), pytest.param(50_000 * TIMES, 2 * TIMES, marks=pytest.mark.long(part="kills"))],

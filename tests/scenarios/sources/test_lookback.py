@@ -247,6 +247,7 @@ def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -
     return {row["message_id"] for row in json.loads(printed[printed.index("{\n") :])["show"]}
 
 
+@pytest.mark.long(part="sources")
 def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None:
     """What a table's commits have added is known at any depth; files that only move, or are written again, add nothing."""
     create(project, "bigint")
@@ -273,6 +274,7 @@ def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None
     assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
 
 
+@pytest.mark.long(part="sources")
 @pytest.mark.parametrize("by", [None, pytest.param("sequence_id", marks=pytest.mark.long(part="histories"))])
 def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Project, by: str | None) -> None:
     """Spark holds times beyond the years 1 to 9999; such a row would be new for ever, or a repeat of itself."""
@@ -289,6 +291,7 @@ def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Projec
         assert set(messages(project)) == {"m-1"}
 
 
+@pytest.mark.long(part="sources")
 def test_a_cursor_without_a_time_zone(project):
     create(project, "timestamp_ntz")
     insert(project, ("timestamp_ntz'2026-01-01 00:00:00'", "m-1", 1, DAY_ONE))

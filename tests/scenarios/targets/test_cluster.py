@@ -6,12 +6,15 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
 from pyspark.sql import SparkSession
 from tests.support.cluster import standalone_cluster, stop, wait_until
 from tests.support.java import FEW_ROWS, SHORT_LIFE
 from tests.support.process import ProcessProject
 from tests.support.project import Project
 from tests.support.tables import stored_differences
+
+pytestmark = pytest.mark.long(part="targets")
 
 RULESETS = [
     {"name": "devices", "match": {"properties": [{"kind": "^device$"}]}, "bake_time": "1m", "restart": {"backward": 5, "within": "1m"}},

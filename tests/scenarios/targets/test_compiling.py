@@ -34,6 +34,7 @@ def session_compiles(project: Project) -> Iterator[None]:
             yield
 
 
+@pytest.mark.long(part="variants")
 @pytest.mark.usefixtures("session_compiles")
 @pytest.mark.parametrize(
     ("row_count", "compile_from", "expected"),
@@ -50,6 +51,7 @@ def test_small_batches_are_interpreted(
     assert state() == expected
 
 
+@pytest.mark.long(part="variants")
 @pytest.mark.usefixtures("session_compiles")
 def test_after_a_run_the_session_is_as_before(project: Project) -> None:
     conf = SparkSession.active().conf

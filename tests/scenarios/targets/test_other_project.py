@@ -45,6 +45,7 @@ def other(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
     return Project.in_folder(folder, root=root, profiles=root, stands=True, leaves_out=[])
 
 
+@pytest.mark.long(part="targets")
 def test_what_has_nothing_to_do_with_messages_asks_nothing_of_them(other: Project) -> None:
     """It is a process of its own, because Java finds its logging settings from another folder there."""
     nowhere = "{resequencer__landing: {format: json, path: nowhere}}"

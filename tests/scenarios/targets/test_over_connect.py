@@ -60,6 +60,7 @@ def in_the_servers_zone(remote: str, schema: str, project: Project, *arguments: 
     return over_connect
 
 
+@pytest.mark.long(part="targets")
 def test_the_same_tables_as_embedded(server: Server, project: Project) -> None:
     models = ("--select", "+resequencer__released")
     in_the_servers_zone(server.address, "stored", project, *models)
@@ -121,6 +122,7 @@ def test_two_runs_at_once(remote: str, new_project: Callable[[], Project]) -> No
     assert both.contents() == contents(alone)
 
 
+@pytest.mark.long(part="targets")
 def test_a_signal_and_a_dying_server_end_a_run(server: Server, tmp_path: Path) -> None:
     """It kills the server, so it is the last test of this file."""
     project = small_project(tmp_path / "project", {"spark.remote": server.address}, ENDLESS)

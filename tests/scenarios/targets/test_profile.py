@@ -2,8 +2,11 @@
 
 from dataclasses import replace
 
+import pytest
 from tests.support.process import ProcessProject
 from tests.support.records import message
+
+pytestmark = pytest.mark.long(part="targets")
 
 
 def test_a_whole_run_with_the_untouched_profile(project, tmp_path):

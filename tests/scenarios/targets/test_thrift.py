@@ -5,11 +5,14 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+import pytest
 from pyspark.sql import SparkSession
 from tests.support.process import ProcessProject
 from tests.support.project import Project
 from tests.support.spark_home import thrift_server
 from tests.support.tables import stored_differences
+
+pytestmark = pytest.mark.long(part="targets")
 
 RULESETS = [{"name": "orders", "bake_time": "1m"}]
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from dbt.contracts.graph.manifest import Manifest
 from pyspark.sql import SparkSession
 from tests.support.project import Project
@@ -34,6 +35,7 @@ def settings_of_every_model(project: Project) -> dict[str, Any]:
     return {name: value for name, value in settings.items() if value is not None}
 
 
+@pytest.mark.long(part="variants")
 def test_every_column_of_every_table_and_view_is_described(project: Project) -> None:
     project.start_spark()
     settings = settings_of_every_model(project)

@@ -49,6 +49,7 @@ def following(project: ProcessProject, *arguments: str, **settings: Any) -> Iter
         assert not left_running(process.pid)
 
 
+@pytest.mark.long(part="targets")
 @pytest.mark.parametrize(
     ("models", "table", "rows"),
     [
@@ -139,6 +140,7 @@ def test_it_gives_the_tables_of_dbt_run_whatever_ends_it(project: Project, tmp_p
     assert [row["reason"] for row in followed] == [None, "late", None, None]
 
 
+@pytest.mark.long(part="targets")
 def test_each_kind_of_input_is_looked_at(project: Project) -> None:
     spark = project.query
     project.start_spark()

@@ -48,6 +48,7 @@ def demo(lake, tmp_path_factory) -> Project:
     return project
 
 
+@pytest.mark.long(part="variants")
 def test_the_readme_shows_the_result_of_its_example(demo: Project) -> None:
     outlets = " union all ".join(
         f"select message_id, string(sequence_number), 'resequencer__{outlet}', date_format({at}, 'HH:mm') as at,"
@@ -59,6 +60,7 @@ def test_the_readme_shows_the_result_of_its_example(demo: Project) -> None:
     assert len(rows) == len(blocks(README, "json")[0].splitlines())
 
 
+@pytest.mark.long(part="variants")
 def test_the_classic_example_has_the_documented_times(demo: Project) -> None:
     rows = demo.query(
         "select * from {s}.resequencer__released where sequence_id = 'classic' order by release_position"
@@ -73,6 +75,7 @@ def test_the_classic_example_has_the_documented_times(demo: Project) -> None:
     assert found == [[int(cell) for cell in row[1:]] for row in table]
 
 
+@pytest.mark.long(part="variants")
 def test_the_traced_message_is_two_minutes_late(demo: Project, capsys) -> None:
     (message,) = re.findall(r"resequencer why (\w+)", TRACE)
     traced = demo.invoke("run-operation", "why", "--args", json.dumps({"message_id": message}))
@@ -86,6 +89,7 @@ def test_the_traced_message_is_two_minutes_late(demo: Project, capsys) -> None:
     assert any("late" in hop["what"] for hop in show(demo, query).rows)
 
 
+@pytest.mark.long(part="variants")
 def test_the_runs_of_the_operations_page_give_the_same_order(project: Project) -> None:
     take_example(project)
     commands = [shlex.split(block) for block in blocks(read("docs/operations.md"), "sh")]

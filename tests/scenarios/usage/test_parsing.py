@@ -36,6 +36,7 @@ def graph(manifest: Manifest) -> dict[str, Any]:
     }
 
 
+@pytest.mark.long(part="variants")
 @pytest.mark.parametrize(
     ("shape", "others"),
     [
@@ -54,6 +55,7 @@ def test_settings_of_a_run_leave_the_graph_as_it_is(
     assert graph(with_them.result) == graph(load(project.saved_manifest(**shape)))
 
 
+@pytest.mark.long(part="variants")
 def test_an_ordered_subscription_has_a_graph_of_its_own(project):
     subscription = {"name": "all", "match": "all"}
     unordered, ordered = (
@@ -79,6 +81,7 @@ def test_the_plain_path_is_short_and_has_no_feature(project):
     assert features_in(manifest) == set()
 
 
+@pytest.mark.long(part="variants")
 def test_a_setting_enables_only_its_feature(project):
     manifest = load(project.saved_manifest(ruleset_defaults={"heartbeat": "10s"}))
     assert features_in(manifest) == {"heartbeat"}

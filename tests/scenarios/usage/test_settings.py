@@ -586,6 +586,7 @@ def test_settings_that_are_wrong_as_written(call_macro, wrong, told):
         assert words in str(raised.value)
 
 
+@pytest.mark.long(part="variants")
 def test_state_is_held_in_delta_tables_only(project: Project, tmp_path: Path) -> None:
     """Parquet tables work until they are tidied, and others say that another run had written to them."""
     project.land("a.json", [message(1, 0)])
@@ -948,6 +949,7 @@ def test_settings_that_do_not_fit_the_lake(project: Project) -> None:
     assert len(project.query("select 1 from {s}.resequencer__ledger where disposition = 'released'")) == 3
 
 
+@pytest.mark.long(part="variants")
 def test_no_room_may_stop_the_run(project: Project) -> None:
     project.land("a.json", [message(number, 0) for number in (9, 5, 7)])
     ruleset = {"name": "full", "session_size": 2, "on_overflow": "fail"}
