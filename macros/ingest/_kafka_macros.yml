@@ -1,21 +1,6 @@
 version: 2
 
 macros:
-  - name: check_offsets_gone
-    docs: {show: false}
-    description: >
-      For targets that cannot ask Kafka: warns if offsets are missing before a partition's first record, and lets Spark stop the run if
-      retention deleted them.
-    arguments:
-      - name: landing
-        type: dict[string, any]
-        description: "The landing place, as _landing_setting returns it."
-      - name: range
-        type: dict[string, any]
-        description: "The records that are there, as one entry of kafka_ranges_by_records."
-      - name: start
-        type: integer
-        description: "The offset where reading was to continue; below 0 for the earliest."
   - name: kafka_check_topics
     docs: {show: false}
     description: >-

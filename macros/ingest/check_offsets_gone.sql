@@ -1,26 +1,17 @@
-{% macro check_offsets_gone(landing, range, start) -%}
-    {#-
-        For targets that cannot ask Kafka: checks a partition whose first record lies above `start`, where reading was to continue.
-        Compaction and transactions leave such holes. If retention deleted the offsets, Spark notices and stops the run.
-    -#}
-    {%- if 0 <= start < range.first -%}
-        {#- Retention deletes the earliest records first. If an earlier record exists, it has not deleted these. -#}
-        {%- set whole = kafka_view(
-            landing, {'assign': {range.topic: [range.partition | int]}, 'startingOffsets': 'earliest', 'failOnDataLoss': 'false'}
+{% macro check_offsets_gone(landing, partitions) -%}
+    {#- Stops the run, or warns, if a partition begins above the offset where reading was to continue. -#}
+    {%- set gone = [] -%}
+    {%- for one in partitions if one.start is not none and 0 <= one.start < one.begin -%}
+        {%- do gone.append('in ' ~ one.path ~ ' the offsets ' ~ one.start ~ ' to ' ~ (one.begin - 1) ~ ' are missing') -%}
+    {%- endfor -%}
+    {%- if gone and kafka_options(landing).get('failondataloss', '') | lower == 'false' -%}
+        {%- do exceptions.warn(landing.setting ~ ': ' ~ gone | join('; ') ~ '. The run continues without them,'
+            ' because failOnDataLoss is false.') -%}
+    {%- elif gone -%}
+        {%- do setting_error(
+            landing.setting,
+            'cannot be read: ' ~ gone | join('; ') ~ '. Some data may have been lost: Kafka deleted them before a run read them',
+            'run once with the option failOnDataLoss: false to continue without them'
         ) -%}
-        {%- set is_a_hole = run_query(
-            'select 1 from (select offset from ' ~ whole ~ ' limit 1) where offset < ' ~ start
-        ).rows | length > 0 -%}
-        {%- set gone = landing.setting ~ ': in ' ~ range.path ~ ' the offsets ' ~ start ~ ' to ' ~ (range.first - 1) ~ ' are missing' -%}
-        {%- if not is_a_hole and kafka_options(landing).get('failondataloss', '') | lower == 'false' -%}
-            {%- do exceptions.warn(gone ~ '. The run continues without them, because failOnDataLoss is false.') -%}
-        {%- elif not is_a_hole -%}
-            {%- do exceptions.warn(
-                gone
-                ~ '. The run continues if compaction or a transaction left the hole. It stops if retention deleted them.'
-                ~ ' To continue without them, set the option failOnDataLoss: false.'
-            ) -%}
-            {%- do run_query('select count(*) from ' ~ kafka_stretches(landing, [dict(range, first=start, next=range.first)])) -%}
-        {%- endif -%}
     {%- endif -%}
 {%- endmacro %}

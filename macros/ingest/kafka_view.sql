@@ -10,8 +10,9 @@
     {%- for option, value in dict(options, includeHeaders='true').items() -%}{%- do all.update({option | lower: value}) -%}{%- endfor -%}
     {%- set said = [] -%}
     {%- for option, value in all.items() -%}
-        {%- do said.append(quoted_name(option) ~ ' ' ~ option_literal(landing, option, value if value is string else value | tojson)) -%}
+        {%- do said.append(quoted_name(option) ~ ' ' ~ sql_text(value if value is string else value | tojson)) -%}
     {%- endfor -%}
-    {%- do run_query('create or replace temporary view resequencer_landing_kafka using kafka options (' ~ said | join(', ') ~ ')') -%}
+    {%- set run = run_unlogged if names_a_secret(all) else run_query -%}
+    {%- do run('create or replace temporary view resequencer_landing_kafka using kafka options (' ~ said | join(', ') ~ ')') -%}
     {%- do return('resequencer_landing_kafka') -%}
 {%- endmacro %}

@@ -236,3 +236,11 @@ def test_a_wildcard_matches_no_hidden_name(
 ) -> None:
     pattern = call_macro("_glob_pattern", glob=glob)
     assert [path for path in matched + others if re.fullmatch(pattern, path)] == matched
+
+
+def test_a_secret_option_reaches_spark_and_no_log(project, call_macro):
+    secret = "hush'\\${x} %s; password😀"
+    with call_macro.connected() as logged:
+        literal = call_macro("option_literal", input={"setting": "a"}, name="fs.s3a.secret.key", value=secret)
+    assert "hush" not in f"{literal}{logged}"
+    assert SparkSession.active().sql(f"select {literal}").collect() == [(secret,)]

@@ -292,7 +292,7 @@ def test_a_password_reaches_the_broker_and_no_log(project, broker, call_macro, w
     with call_macro.connected() as logged:
         if is_valid:
             assert call_macro("new_kafka_ranges", arrivals=None, landing=landing)[0]["next"] == 1
-            assert "using kafka" in str(logged)
+            assert "resequencer_landing_kafka" in str(logged)
         else:
             with pytest.raises(CompilationError, match="cannot be read") as raised:
                 call_macro("new_kafka_ranges", arrivals=None, landing=landing)
