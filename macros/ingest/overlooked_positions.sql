@@ -20,7 +20,7 @@
                 -1 as counted
             from {{ ledger_relation(for_rebuild=true) }}
             where {{ known_rows(batch) }}
-        ) as both
+        ) as compared
         group by intake
         having sum(counted) > 0
     )

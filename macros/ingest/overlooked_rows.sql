@@ -36,7 +36,7 @@
                         false as is_present
                     from {{ ledger_relation(for_rebuild=true) }}
                     where {{ known_rows(batch) }}
-                ) as both
+                ) as compared
                 group by intake, place
             ) as counted
         ) as compared

@@ -46,7 +46,9 @@ founders as (
 
     select
         *,
-        struct(founder_intake as intake, founder_place as place, founder_message_id as message_id, founder_subscription as subscription) as founder
+        struct(
+            founder_intake as intake, founder_place as place, founder_message_id as message_id, founder_subscription as subscription
+        ) as founder
     from changes
 
 ),

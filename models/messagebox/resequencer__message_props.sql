@@ -17,7 +17,11 @@ not_routed as (
     -- Messages that the newest batch has not routed: they landed after it, or are later than the clock.
     select publications.*
     from publications
-    where coalesce(publications.intake > (select current.batch.arrivals_to from box as current where current.disposition = 'current'), true)
+    where
+        coalesce(publications.intake > (
+            select current.batch.arrivals_to from box as current
+            where current.disposition = 'current'
+        ), true)
     union all
     select publications.*
     from publications

@@ -98,7 +98,8 @@ counted as (
         coalesce(open_rows.queued, 0) as queued,
         coalesce(open_rows.suspended, 0) as suspended,
         coalesce(settled.made, 0) - coalesce(open_rows.queued, 0) - coalesce(open_rows.suspended, 0) as done,
-        coalesce(open_rows.queued, 0) + coalesce(open_rows.suspended, 0) + case when failed.intake is not null then 1 else 0 end as reference_count,
+        coalesce(open_rows.queued, 0) + coalesce(open_rows.suspended, 0)
+        + case when failed.intake is not null then 1 else 0 end as reference_count,
         settled.settled_us
     from messages
     left join open_rows on messages.intake = open_rows.intake and messages.place = open_rows.place
@@ -117,7 +118,8 @@ final as (
         counted.reference_count,
         case when counted.reference_count = 0 then timestamp_micros(counted.settled_us) end as unreferenced_since
     from counted
-    inner join {{ ref('int_resequencer__publications') }} as publications on counted.intake = publications.intake and counted.place = publications.place
+    inner join {{ ref('int_resequencer__publications') }} as publications
+        on counted.intake = publications.intake and counted.place = publications.place
 
 )
 

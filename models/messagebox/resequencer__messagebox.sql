@@ -300,7 +300,10 @@ answered as (
             when reported.fault is not null then reported.fault.reason
             when reported.action = 'reroute' then case when again.tried is null then 'not_applicable' end
             when reported.action = 'backfill'
-                then case coalesce(statuses.status, 'removed') when 'removed' then 'unknown_subscription' when 'unenlisted' then 'not_applicable' end
+                then case coalesce(statuses.status, 'removed')
+                    when 'removed' then 'unknown_subscription'
+                    when 'unenlisted' then 'not_applicable'
+                end
             when reports.intake is not null then reports.problem
             else answers.problem
         end as problem

@@ -91,7 +91,9 @@ final as (
         {{ messagebox_uid('service', 'together.service') }} as service_uid,
         {{ messagebox_uid('class', 'together.class') }} as class_uid,
         {{ messagebox_uid('host', 'together.host') }} as host_uid,
-        case when together.founder is not null then coalesce(together.founder.given, {{ instance_uid('together.founder') }}) end as instance_uid,
+        case
+            when together.founder is not null then coalesce(together.founder.given, {{ instance_uid('together.founder') }})
+        end as instance_uid,
         case
             when together.correlation is not null then from_json(regexp_replace(together.correlation, '^line ', ''), 'map<string, string>')
         end as `values`,

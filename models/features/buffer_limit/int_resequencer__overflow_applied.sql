@@ -99,12 +99,13 @@ final as (
         ),
         case
             when not overflows then null
-            when on_overflow = 'fail' then raise_error(concat(
-                'resequencer__rulesets ', message.ruleset, '.session_size is ', session_size,
-                ', but of the group "', sequence_id, '" ', session_size + overflowing,
-                ' messages would be held. The run stops because on_overflow is fail. ',
-                'Set a larger session_size, or on_overflow: release or bypass.'
-            ))
+            when on_overflow = 'fail'
+                then raise_error(concat(
+                    'resequencer__rulesets ', message.ruleset, '.session_size is ', session_size,
+                    ', but of the group "', sequence_id, '" ', session_size + overflowing,
+                    ' messages would be held. The run stops because on_overflow is fail. ',
+                    'Set a larger session_size, or on_overflow: release or bypass.'
+                ))
             else on_overflow
         end as overflow,
         case
@@ -114,8 +115,9 @@ final as (
         case
             when overflows and on_overflow = 'release' then {{ moment_after('(select batch.clock_us from batch)') }} else release_moment
         end as release_moment,
-        case when overflows and on_overflow = 'release'
-            then (select batch.clock_us from batch) + coalesce(pmod(-(select batch.clock_us from batch), heartbeat_us), 0)
+        case
+            when overflows and on_overflow = 'release'
+                then (select batch.clock_us from batch) + coalesce(pmod(-(select batch.clock_us from batch), heartbeat_us), 0)
             else release_us
         end as release_us,
         is_ready or (overflows and on_overflow = 'release') as is_ready,

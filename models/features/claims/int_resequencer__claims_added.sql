@@ -19,16 +19,16 @@ final as (
         entries.* except (kind),
         kinds.kind
     from entries
-    lateral view explode(
-        case
-            when
-                entries.kind = 'message' and entries.extras.claim.is_claim
-                and entries.arrival_moment.us <= (select batch.clock_us from batch)
-                and (entries.rejection_outlet = 'nohit' or entries.message.rejection_reason = 'missing_key')
-                then array('message', 'claim')
-            else array(entries.kind)
-        end
-    ) kinds as kind
+        lateral view explode(
+            case
+                when
+                    entries.kind = 'message' and entries.extras.claim.is_claim
+                    and entries.arrival_moment.us <= (select batch.clock_us from batch)
+                    and (entries.rejection_outlet = 'nohit' or entries.message.rejection_reason = 'missing_key')
+                    then array('message', 'claim')
+                else array(entries.kind)
+            end
+        ) kinds as kind
 
 )
 

@@ -29,12 +29,13 @@ final as (
         case
             when not delivers then is_released
             when kind = 'message' then is_sent
-            else is_released and is_before_end
-                {% if may_have_actions() -%}
-                and coalesce(
-                    position < min(case when waits or is_given_up then position end) over (partition by sequence_hash, epoch), true
-                )
-                {%- endif %}
+            else
+                is_released and is_before_end
+            {% if may_have_actions() %}
+            and coalesce(
+                position < min(case when waits or is_given_up then position end) over (partition by sequence_hash, epoch), true
+            )
+            {% endif %}
         end as is_released,
         coalesce(max(case when kind = 'state' then extras.state.given_up_places end) over epochs_up_to_this, 0)
         + coalesce(sum(unused_places) over epochs_before, 0) as given_up_before,

@@ -8,7 +8,11 @@ with courses as (
 
 batch as (
 
-    select clock_us, previous, previous_clock_us from {{ ref('int_resequencer__current_batch') }}
+    select
+        clock_us,
+        previous,
+        previous_clock_us
+    from {{ ref('int_resequencer__current_batch') }}
 
 ),
 

@@ -59,13 +59,13 @@ beside as (
         collect_list(case when followed.kind = 'reported' then followed.report end) over of_message as reported,
         first(followed.course, true) over of_message as stood,
         max(coalesce(entry.kind = 'message', false)) over of_message as is_entry,
-        {% if may_have_actions() -%}
-        collect_list(case when followed.kind = 'asked' then followed.report end) over (partition by sequence_hash) as actions,
-        collect_list(case when entry.kind = 'state' then entry.arrival_moment end) over (partition by sequence_hash) as resets
-        {%- else -%}
-        cast(array() as array<{{ row_type('report') }}>) as actions,
-        cast(array() as array<{{ row_type('moment') }}>) as resets
-        {%- endif %}
+    {% if may_have_actions() %}
+    collect_list(case when followed.kind = 'asked' then followed.report end) over (partition by sequence_hash) as actions,
+    collect_list(case when entry.kind = 'state' then entry.arrival_moment end) over (partition by sequence_hash) as resets
+    {% else %}
+    cast(array() as array<{{ row_type('report') }}>) as actions,
+    cast(array() as array<{{ row_type('moment') }}>) as resets
+    {%- endif %}
     from gathered
     window of_message as (partition by sequence_hash, intake, place)
 

@@ -9,7 +9,7 @@
     (docs/decisions/0010-facts-win.md). A resume applies to the first message that it can affect.
 -#}
 {%- set unused_actions -%}
-    filter(actions, report -> report.what <> 'resume' or not exists(holds, hold -> array_contains(hold.acted, report.moment)))
+filter(actions, report -> report.what <> 'resume' or not exists(holds, hold -> array_contains(hold.acted, report.moment)))
 {%- endset %}
 {%- set settled_at %}coalesce(after.course.settled_at, {{ never() }}){% endset %}
 with settling as (

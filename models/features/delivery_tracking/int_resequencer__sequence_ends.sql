@@ -22,7 +22,7 @@ timed as (
         min(
             case
                 when sent.kind = 'state' and sent.entry.arrival_moment is null then {{ moment_of_timer('-9223372036854775808') }}
-                when sent.kind in ('message', 'state'){{ ' and sent.entry.is_orderable' if has_mode('restarts') }}
+                when sent.kind in ('message', 'state') and {{ 'sent.entry.is_orderable' if has_mode('restarts') else 'true' }}
                     then sent.entry.arrival_moment
             end
         ) over whole_epoch as opened_at,
@@ -80,13 +80,11 @@ completing as (
                 {{ never() }}
             )
         end as completed_at,
-        {% if feature_in_use('epochs') -%}
-        min(opened_at) over (
-            partition by sequence_hash order by epoch desc range between unbounded preceding and 1 preceding
-        ) as next_opened_at
-        {%- else -%}
-        cast(null as {{ row_type('moment') }}) as next_opened_at
-        {%- endif %}
+    {% if feature_in_use('epochs') %}
+    min(opened_at) over (partition by sequence_hash order by epoch desc range between unbounded preceding and 1 preceding) as next_opened_at
+    {% else %}
+    cast(null as {{ row_type('moment') }}) as next_opened_at
+    {%- endif %}
     from timed
 
 ),
@@ -132,10 +130,11 @@ final as (
             when before.ended is not null then before.passed
             when ended.moment = ends_at then left_up_to
             {% if can_end -%}
-            when ended is not null then coalesce(
-                min(case when ready_moment <= ended.moment and not is_sent then entry.position end) over whole_epoch - 1,
-                max(greatest(case when passes_at <= ended.moment then entry.position end, entry.threshold)) over whole_epoch
-            )
+            when ended is not null
+                then coalesce(
+                    min(case when ready_moment <= ended.moment and not is_sent then entry.position end) over whole_epoch - 1,
+                    max(greatest(case when passes_at <= ended.moment then entry.position end, entry.threshold)) over whole_epoch
+                )
             {%- endif %}
         end as passed
     from judged

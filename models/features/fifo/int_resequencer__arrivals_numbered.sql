@@ -35,13 +35,15 @@ final as (
         * except (position, sequence_number, awaits_number, counts),
         case
             when counts
-                then coalesce(max(extras.state.newest_number) over whole_sequence, 0)
+                then
+                    coalesce(max(extras.state.newest_number) over whole_sequence, 0)
                     + count(case when counts then 1 end) over up_to_here
             when not coalesce(awaits_number, false) then sequence_number
         end as sequence_number,
         case
             when counts
-                then coalesce(max(extras.state.newest_number) over whole_sequence, 0)
+                then
+                    coalesce(max(extras.state.newest_number) over whole_sequence, 0)
                     + count(case when counts then 1 end) over up_to_here
             else position
         end as position

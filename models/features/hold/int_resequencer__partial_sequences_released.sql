@@ -12,7 +12,10 @@ with held as (
 
 order_groups as (
 
-    select order_group, partial_us as after_us from {{ ref('int_resequencer__order_groups') }}
+    select
+        order_group,
+        partial_us as after_us
+    from {{ ref('int_resequencer__order_groups') }}
 
 ),
 

@@ -4,10 +4,18 @@
 -- computed once
 with ranges as (
 
-    select sequence_hash, epoch, skipped from {{ previous_step('contiguous_entries') }}
+    select
+        sequence_hash,
+        epoch,
+        skipped
+    from {{ previous_step('contiguous_entries') }}
     where algorithm = 'linked' and is_orderable and kind = 'range'
     union all
-    select sequence_hash, epoch, skipped from {{ ref('int_resequencer__links_taken') }}
+    select
+        sequence_hash,
+        epoch,
+        skipped
+    from {{ ref('int_resequencer__links_taken') }}
     where is_due and skipped is not null
 
 ),

@@ -57,7 +57,10 @@ missing as (
 findings as (
 
     select
-        taken.sequence_hash, taken.epoch, taken.arrival_moment, taken.ready_moment,
+        taken.sequence_hash,
+        taken.epoch,
+        taken.arrival_moment,
+        taken.ready_moment,
         taken.is_covered as was_held,
         case
             when taken.is_behind and (filled.filled_by is not null or taken.first <= taken.forgotten_to) then 'late'
@@ -77,7 +80,9 @@ found as (
     -- One row per entry.
     select
         entries.* except (skipped, deadline_us, released_before, is_identical_row),
-        findings.ready_moment as found_ready_at, findings.settles, findings.was_held,
+        findings.ready_moment as found_ready_at,
+        findings.settles,
+        findings.was_held,
         if(entries.is_identical_row, 'duplicate', findings.reason) as reason,
         coalesce(entries.released_before, 0) as released_before,
         entries.is_eligible and entries.kind = 'message' and entries.extras.ready_moment is null

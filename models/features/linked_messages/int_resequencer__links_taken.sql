@@ -46,10 +46,11 @@ final as (
         is_taken and passed_at.us <= (select batch.clock_us from {{ ref('int_resequencer__current_batch') }} as batch) as is_due,
         case
             when not is_taken then null
-            when below is null and first > -9223372036854775808 then named_struct(
-                'range_start', -9223372036854775808, 'range_end', first - 1, 'state', 'unasked',
-                'detected_us', cast(null as bigint), 'blocking_us', cast(null as bigint)
-            )
+            when below is null and first > -9223372036854775808
+                then named_struct(
+                    'range_start', -9223372036854775808, 'range_end', first - 1, 'state', 'unasked',
+                    'detected_us', cast(null as bigint), 'blocking_us', cast(null as bigint)
+                )
             when needs > below then named_struct(
                 'range_start', below + 1, 'range_end', needs, 'state', 'skipped',
                 'detected_us', seen_us, 'blocking_us', greatest(seen_us, below_us)

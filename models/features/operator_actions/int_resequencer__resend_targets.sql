@@ -15,7 +15,10 @@ reported as (
 
 batch as (
 
-    select number, previous from {{ ref('int_resequencer__current_batch') }}
+    select
+        number,
+        previous
+    from {{ ref('int_resequencer__current_batch') }}
 
 ),
 

@@ -2,13 +2,13 @@
 
 {#- Builds the events and the initial state for the fold in restarts_folded. -#}
 {%- set total -%}
-    if(rules.linked_by = 'previous', null, message.sequence_total)
+if(rules.linked_by = 'previous', null, message.sequence_total)
 {%- endset %}
 {%- set judged_as -%}
-    case when extras.is_candidate then 'candidate' end
+case when extras.is_candidate then 'candidate' end
 {%- endset %}
 {%- set reference -%}
-    coalesce(stored.state.reference, case when stored.state.arrived_us is null then stored.state.highest_received end)
+coalesce(stored.state.reference, case when stored.state.arrived_us is null then stored.state.highest_received end)
 {%- endset %}
 with batch as (
 

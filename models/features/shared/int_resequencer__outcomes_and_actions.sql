@@ -91,13 +91,13 @@ counted as (
     select
         *,
         kind = 'action' or (record.sequence_id is not null and ruleset is not null) as names_sequence,
-        {% if may_have_actions() -%}
-        row_number() over (partition by kind, identity order by intake, place, is_old) as repeat,
-        first_value(record) over (partition by kind, identity order by intake, place, is_old) as first_record
-        {%- else -%}
-        1 as repeat,
-        record as first_record
-        {%- endif %}
+    {% if may_have_actions() %}
+    row_number() over (partition by kind, identity order by intake, place, is_old) as repeat,
+    first_value(record) over (partition by kind, identity order by intake, place, is_old) as first_record
+    {% else %}
+    1 as repeat,
+    record as first_record
+    {%- endif %}
     from timed
 
 ),

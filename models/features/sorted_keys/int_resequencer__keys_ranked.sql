@@ -63,10 +63,11 @@ final as (
             else ranked.key_rank
         end as position,
         case
-            when ranked.kind = 'state' and ranked.last_value is not null then named_struct(
-                'position', case when order_groups.is_descending then -ranked.last_rank else ranked.last_rank end,
-                'known_at', ranked.last.known_at
-            )
+            when ranked.kind = 'state' and ranked.last_value is not null
+                then named_struct(
+                    'position', case when order_groups.is_descending then -ranked.last_rank else ranked.last_rank end,
+                    'known_at', ranked.last.known_at
+                )
             else ranked.last
         end as last
     from ranked

@@ -71,9 +71,10 @@ final as (
             else key_rank
         end as position,
         case
-            when differs_in_order and kind = 'state' and last_value is not null then named_struct(
-                'position', case when is_descending then -last_rank else last_rank end, 'known_at', last.known_at
-            )
+            when differs_in_order and kind = 'state' and last_value is not null
+                then named_struct(
+                    'position', case when is_descending then -last_rank else last_rank end, 'known_at', last.known_at
+                )
             else last
         end as last
     from ranked

@@ -29,7 +29,8 @@ waiting as (
     select
         admitted.*,
         case
-            when admitted.last is null or admitted.position <= admitted.last.position
+            when
+                admitted.last is null or admitted.position <= admitted.last.position
                 or admitted.arrival_moment.us + order_groups.start_after_us <= admitted.last.known_at.us
                 then admitted.arrival_moment.us + order_groups.start_after_us
         end as starts_us,

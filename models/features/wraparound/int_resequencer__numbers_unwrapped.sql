@@ -37,7 +37,7 @@ compared as (
             start_position,
             first_value(case when counts then position end) ignore nulls over whole_sequence
         ) as base,
-        last(case when counts then position end) ignore nulls over before_this as prior
+        last(case when counts then position end) ignore nulls over before_this as position_before
     from counters
     window
         whole_sequence as (
@@ -53,7 +53,10 @@ moved as (
     -- Between two arrivals the counter moves by less than half its range, forwards or backwards.
     select
         *,
-        case when counts then pmod(position - coalesce(prior, base) + counter_count div 2, counter_count) - counter_count div 2 end as moved
+        case
+            when counts
+                then pmod(position - coalesce(position_before, base) + counter_count div 2, counter_count) - counter_count div 2
+        end as moved
     from compared
 
 ),
@@ -62,7 +65,7 @@ final as (
 
     -- The extended number is the base plus the sum of the moves.
     select
-        * except (position, sequence_number, counter_count, counts, base, prior, moved),
+        * except (position, sequence_number, counter_count, counts, base, position_before, moved),
         case when moved is not null then base + sum(moved) over up_to_here else sequence_number end as sequence_number,
         case when moved is not null then base + sum(moved) over up_to_here else position end as position
     from moved

@@ -38,9 +38,9 @@ outcomes as (
     {% endif -%}
     where
         reported.fault is null and reported.kind = 'delivery'
-        {%- if replays_outcomes() %}
-        and judged.reason is distinct from 'ambiguous_message'
-        {%- endif %}
+    {% if replays_outcomes() %}
+    and judged.reason is distinct from 'ambiguous_message'
+    {% endif %}
 
 ),
 
@@ -102,7 +102,8 @@ placed as (
         -- If only one of the matches will receive the message, they count as one.
         case when matches.match_count > 1 then matches.subscription end as counts_as
     from matches
-    left join listeners on matches.mode = 'listen' and matches.subscription = listeners.subscription and matches.correlation = listeners.correlation
+    left join listeners
+        on matches.mode = 'listen' and matches.subscription = listeners.subscription and matches.correlation = listeners.correlation
     where matches.mode <> 'ordered'
 
 ),

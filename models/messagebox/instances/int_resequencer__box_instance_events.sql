@@ -67,7 +67,8 @@ messages as (
             'is_acknowledged': 'matches.is_acknowledged', 'is_once': 'matches.is_once', 'routed_with': 'matches.match_count',
         }) }} as event
     from matches
-    left join listeners on matches.mode = 'listen' and matches.subscription = listeners.subscription and matches.correlation = listeners.correlation
+    left join listeners
+        on matches.mode = 'listen' and matches.subscription = listeners.subscription and matches.correlation = listeners.correlation
     where matches.mode <> 'listen' or listeners.component is not null
 
 ),

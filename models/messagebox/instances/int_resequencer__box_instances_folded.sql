@@ -40,7 +40,11 @@ sure as (
 
 together as (
 
-    select component, event from sure distribute by component
+    select
+        component,
+        event
+    from sure
+    distribute by component
 
 ),
 

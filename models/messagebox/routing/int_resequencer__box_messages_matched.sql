@@ -21,7 +21,8 @@ for_every_message as (
     select
         collect_list(case when signature is null then candidate end) as candidates,
         array_distinct(flatten(collect_set(transform(
-            filter(flatten(array_append(candidate.earlier, candidate.rest)), p -> exists(p.operands, o -> o.type = 'number')), p -> p.property
+            filter(flatten(array_append(candidate.earlier, candidate.rest)), p -> exists(p.operands, o -> o.type = 'number')),
+            p -> p.property
         )))) as numbered
     from {{ ref('int_resequencer__box_predicate_index') }}
 

@@ -44,15 +44,22 @@ standing as (
         coalesce(before.intake, got.intake) as intake,
         coalesce(before.place, got.place) as place,
         coalesce(before.message_id, got.message_id) as message_id,
-        case when got.asked = 'reroute' and not got.is_got and not got.has_rest then got.reason else coalesce(before.reason, got.reason) end as reason,
+        case
+            when got.asked = 'reroute' and not got.is_got and not got.has_rest then got.reason
+            else coalesce(before.reason, got.reason)
+        end as reason,
         coalesce(before.moment, got.at) as moment,
         coalesce(before.at_us, got.at.us) as at_us,
-        coalesce(before.attempts, 0) + case when got.intake is not null and (got.asked is null or got.asked = 'reroute') then 1 else 0 end as attempts,
+        coalesce(before.attempts, 0)
+        + case when got.intake is not null and (got.asked is null or got.asked = 'reroute') then 1 else 0 end as attempts,
         case when got.is_got or got.has_rest then got.at.us end as rerouted_us,
         case when got.is_got or got.has_rest then got.asked_by end as rerouted_by,
         before.intake is null as is_new
     from before
-    full outer join (select * from got where has_failed or (asked is null and not is_got and not has_rest)) as got
+    full outer join (
+        select * from got
+        where has_failed or (asked is null and not is_got and not has_rest)
+    ) as got
         on before.intake = got.intake and before.place = got.place
 
 ),
@@ -127,7 +134,11 @@ final as (
         standing.*,
         answered.terminated_us,
         coalesce(standing.rerouted_by, answered.terminated_by) as settled_by,
-        case when standing.rerouted_us is not null then 'rerouted' when answered.terminated_us is not null then 'terminated' else 'open' end as status,
+        case
+            when standing.rerouted_us is not null then 'rerouted'
+            when answered.terminated_us is not null then 'terminated'
+            else 'open'
+        end as status,
         answered.answers
     from standing
     left join answered on standing.intake = answered.intake and standing.place = answered.place

@@ -42,7 +42,12 @@ moments as (
 
     -- The periods in which any subscription is enlisted.
     select collect_list(struct(from_place, until_place)) as stretches
-    from (select distinct from_place, until_place from enlisted) as distinct_stretches
+    from (
+        select distinct
+            from_place,
+            until_place
+        from enlisted
+    ) as distinct_stretches
 
 ),
 
@@ -82,7 +87,8 @@ final as (
         case
             when judged.may_listen then 'no_live_instance'
             when judged.is_missing then 'missing_correlation'
-            when exists(moments.stretches, one -> one.from_place <= judged.at and (one.until_place is null or judged.at < one.until_place)) then 'no_match'
+            when exists(moments.stretches, one -> one.from_place <= judged.at and (one.until_place is null or judged.at < one.until_place))
+                then 'no_match'
             else 'no_subscription'
         end as reason
     from judged

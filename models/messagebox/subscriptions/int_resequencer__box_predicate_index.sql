@@ -104,7 +104,8 @@ final as (
                 read, p -> signature is null or p.ignore_case
                 or not exists(parts, part -> part.operator = p.operator and part.property = p.property)
             ) as rest,
-            earlier, definition.is_unrouted, definition.correlate, definition.once as is_once, definition.delivery = 'acknowledged' as is_acknowledged,
+            earlier, definition.is_unrouted, definition.correlate, definition.once as is_once,
+            definition.delivery = 'acknowledged' as is_acknowledged,
             case
                 when definition.is_ordered then 'ordered' when definition.kind = 'instance' then 'listen'
                 when size(definition.correlate) > 0 then 'line' else 'plain'

@@ -37,7 +37,8 @@ events as (
     select
         definitions.subscription,
         struct(
-            definitions.at, 'settings' as what, definitions.version, definitions.is_removed, definitions.definition.status as wanted, definitions.terminates,
+            definitions.at, 'settings' as what, definitions.version, definitions.is_removed,
+            definitions.definition.status as wanted, definitions.terminates,
             'settings' as changed_by, cast(null as bigint) as intake, cast(null as bigint) as place
         ) as event
     from definitions
@@ -91,17 +92,19 @@ final as (
         before,
         aggregate(
             events, zero, (state, event) -> case
-                when event.what <> 'settings' and (state.status = 'removed' or not array_contains(
-                    case event.what
-                        when 'enlist' then array('unenlisted')
-                        when 'start' then array('stopped', 'unenlisted')
-                        when 'stop' then array('started')
-                        else array('started', 'stopped')
-                    end,
-                    state.status
-                ))
+                when
+                    event.what <> 'settings' and (state.status = 'removed' or not array_contains(
+                        case event.what
+                            when 'enlist' then array('unenlisted')
+                            when 'start' then array('stopped', 'unenlisted')
+                            when 'stop' then array('started')
+                            else array('started', 'stopped')
+                        end,
+                        state.status
+                    ))
                     then named_struct(
-                        'status', state.status, 'wanted', state.wanted, 'version', state.version, 'terminates', state.terminates, 'begun', state.begun,
+                        'status', state.status, 'wanted', state.wanted, 'version', state.version, 'terminates', state.terminates,
+                        'begun', state.begun,
                         'answers', concat(state.answers, array({{ box_struct('answer', {
                             'intake': 'event.intake', 'place': 'event.place',
                             'problem': "case state.status when 'removed' then 'unknown_subscription' else 'not_applicable' end",
@@ -118,9 +121,12 @@ final as (
                         'ends': status_after() ~ " in ('unenlisted', 'removed') and state.status not in (" ~ status_after()
                             ~ ", 'removed') and coalesce(case when event.is_removed then state.terminates else event.terminates end, state.terminates)",
                     }) }})),
-                    'answers', case when event.what = 'settings' then state.answers else concat(state.answers, array({{ box_struct('answer', {
-                        'intake': 'event.intake', 'place': 'event.place',
-                    }) }})) end
+                    'answers', case
+                        when event.what = 'settings' then state.answers
+                        else concat(state.answers, array({{ box_struct('answer', {
+                            'intake': 'event.intake', 'place': 'event.place',
+                        }) }}))
+                    end
                 )
             end
         ) as life

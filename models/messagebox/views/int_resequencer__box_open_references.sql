@@ -42,10 +42,10 @@ passed as (
             (disposition = 'reference' and status_code = 1 and kind <> 'ordered')
             or (disposition = 'change' and kind = 'reference' and enqueued_us is not null)
         )
-        {% if settings().retain_us is not none -%}
-        and coalesce(enqueued_us, at_us)
-        >= (select current.batch.last_clock_us from box as current where current.disposition = 'current') - {{ settings().retain_us }}
-        {%- endif %}
+    {% if settings().retain_us is not none %}
+    and coalesce(enqueued_us, at_us)
+    >= (select current.batch.last_clock_us from box as current where current.disposition = 'current') - {{ settings().retain_us }}
+    {% endif %}
 
 ),
 

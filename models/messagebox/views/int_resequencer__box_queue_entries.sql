@@ -8,7 +8,8 @@ with references_in_order as (
         cast(row_number() over (
             partition by host, queue
             order by
-                priority asc, case queue when 'Q' then enqueued_us else suspended_us end asc, intake asc, arrived_us asc, place asc, subscription asc,
+                priority asc, case queue when 'Q' then enqueued_us else suspended_us end asc,
+                intake asc, arrived_us asc, place asc, subscription asc,
                 instance_uid asc
         ) as bigint) as queue_position
     from {{ ref('int_resequencer__box_open_references') }}
@@ -23,7 +24,8 @@ final as (
         *,
         concat(
             concat_ws(
-                '-', lpad(cast(priority as string), 2, '0'), lpad(cast(case queue when 'Q' then enqueued_us else suspended_us end as string), 20, '0'),
+                '-', lpad(cast(priority as string), 2, '0'),
+                lpad(cast(case queue when 'Q' then enqueued_us else suspended_us end as string), 20, '0'),
                 lpad(cast(intake as string), 20, '0'), lpad(cast(arrived_us as string), 20, '0'),
                 lpad(cast(cast(place as decimal(20, 0)) + 9223372036854775808 as string), 20, '0'), subscription
             ),

@@ -24,7 +24,8 @@ founded as (
     select
         *,
         struct(
-            coalesce(founder_intake, intake) as intake, coalesce(founder_place, place) as place, coalesce(founder_message_id, message_id) as message_id,
+            coalesce(founder_intake, intake) as intake, coalesce(founder_place, place) as place,
+            coalesce(founder_message_id, message_id) as message_id,
             coalesce(founder_subscription, subscription) as subscription
         ) as founder
     from messages
@@ -35,7 +36,9 @@ final as (
 
     select
         founded.*,
-        case when founded.kind <> 'ordered' then coalesce(founded.given_instance, {{ instance_uid('founded.founder') }}) end as its_instance_uid
+        case
+            when founded.kind <> 'ordered' then coalesce(founded.given_instance, {{ instance_uid('founded.founder') }})
+        end as its_instance_uid
     from founded
     {{ founders_join('founded.founder') }}
 
