@@ -54,7 +54,7 @@ $(READY): requirements.txt pyproject.toml
 		echo "Setting up $(VENV) with $$("$$found" --version); the first time this takes a minute or two ..."; \
 		"$$found" -m venv $(VENV); \
 	fi
-	@$(if $(MOVED),$(BIN)/python -m venv $(VENV))
+	@$(if $(MOVED),echo "The clone was copied or moved. Its packages are installed again ..." && $(BIN)/python -m venv $(VENV))
 	@sed -n '/^uv==/,/# via/p' requirements.txt > $(VENV)/uv.txt && $(PIP) install --quiet --require-hashes -r $(VENV)/uv.txt
 	@$(call INSTALL,$(MOVED) --require-hashes -r requirements.txt)
 	@$(call INSTALL,$(MOVED) --no-deps --no-build-isolation -e .)
