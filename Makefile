@@ -168,14 +168,13 @@ TIMES ?= 1
 NONE_SELECTED = [ $$? = 5 -a -n "$(if $(value ARGS),yes)" ]
 test-long: tools ## Run the tests that CI leaves out, part by part. PART=mutants runs one part.
 	$(if $(filter-out $(PARTS),$(PART)),$(error PART must be among: $(PARTS)))
-	@$(MAKE) --no-print-directory browser broker
+	@$(MAKE) --no-print-directory browser broker $(if $(filter lint,$(PART)),lint-compiled)
 	@for part in $(PART); do \
 		echo "Part $$part"; \
 		if [ $$part = oracle ]; then \
 			RESEQUENCER_TIMES_EXAMPLES=$$((5 * $(TIMES))) $(BIN)/pytest tests/oracle tests/reading -n 2 -m 'not long' --timeout 0 $(value ARGS) \
 				|| $(NONE_SELECTED) || failed=1; \
 		fi; \
-		[ $$part != lint ] || $(MAKE) --no-print-directory lint-compiled || failed=1; \
 		RESEQUENCER_TIMES_EXAMPLES=$(TIMES) $(PYTEST) -m "long(part='$$part')" $(TWO_WORKERS) --timeout 0 $(value ARGS) \
 			|| $(NONE_SELECTED) || failed=1; \
 	done; [ -z "$$failed" ]

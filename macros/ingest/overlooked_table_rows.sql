@@ -18,12 +18,12 @@
                 sum(greatest(known_count - present_count, 0)) over (partition by file_path, cursor) as changed_count
             from (
                 select
-                    compared.file_path,
-                    compared.cursor,
-                    compared.raw_record,
+                    copies.file_path,
+                    copies.cursor,
+                    copies.raw_record,
                     bounds.again_from,
-                    count_if(compared.is_present) as present_count,
-                    count_if(not compared.is_present) as known_count
+                    count_if(copies.is_present) as present_count,
+                    count_if(not copies.is_present) as known_count
                 from (
                     select
                         there.file_path,
@@ -41,9 +41,9 @@
                         *,
                         false as is_present
                     from {{ known_table_rows(arrivals, bounds) }}
-                ) as compared
-                inner join {{ table_bounds_relation(bounds) }} as bounds on compared.file_path = bounds.file_path and compared.cursor <= bounds.known
-                group by compared.file_path, compared.cursor, compared.raw_record, bounds.again_from
+                ) as copies
+                inner join {{ table_bounds_relation(bounds) }} as bounds on copies.file_path = bounds.file_path and copies.cursor <= bounds.known
+                group by copies.file_path, copies.cursor, copies.raw_record, bounds.again_from
             ) as counted
         ) as compared
         where present_count <> known_count

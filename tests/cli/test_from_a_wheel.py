@@ -130,16 +130,9 @@ def test_mistakes_name_the_fix(user):
     assert "--no-such-flag" in user("resequencer run --no-such-flag", code=2)
 
 
-def test_the_operations_page_summarizes_and_follows(user):
-    summary, follow, *_ = blocks(read("docs/operations.md"), "sh")
+def test_the_operations_page_summarizes(user):
+    summary, *_ = blocks(read("docs/operations.md"), "sh")
     assert "messages / order-8" in user(summary)
-    count_runs()
-    with user.start(follow, start_new_session=True) as following:
-        said = wait_for(following, "done in")
-        following.terminate()
-        following.communicate()
-    assert "nothing new" in said
-    assert following.returncode == 0
 
 
 @pytest.mark.long(part="targets")
@@ -186,17 +179,30 @@ def test_spark_listens_on_loopback_only(user):
     assert set(hosts) == {"0100007F"}
 
 
-def test_a_copy_and_its_original_each_get_their_own_result(user, tmp_path):
+def test_a_copy_and_its_followed_original_each_get_their_own_result(user, tmp_path):
     """The copy has new file times, as after `cp -r`. This test changes the lake, so it comes last."""
     copy = User(tmp_path / "a copy 100% ä", user.installed)
     shutil.copytree(user.folder, copy.folder, symlinks=True, copy_function=shutil.copy)
     header = (user.folder / "in/monday.csv").read_text().splitlines()[0]
-    for one, name in ((copy, "of-copy"), (user, "of-original")):
+
+    def land(one, name):
         missing = "".join(f"{name}-{number};order-8;{number};2026-01-31 13:00:00;\n" for number in (2, 3))
-        (one.folder / f"in/{name}.csv").write_text(f"{header}\n{missing}")
-        count_runs()
-        printed = one("dbt run --select resequencer__arrivals resequencer__ledger")
-        assert "batch 2: 2 arrived: 3 released, 0 bypassed" in printed
+        (one.folder / "new.csv").write_text(f"{header}\n{missing}")
+        (one.folder / "new.csv").rename(one.folder / f"in/{name}.csv")
+
+    count_runs(3)
+    stored = "--select resequencer__arrivals resequencer__ledger"
+    land(copy, "of-copy")
+    assert "batch 2: 2 arrived: 3 released, 0 bypassed" in copy(f"dbt run {stored}")
+    follow = blocks(read("docs/operations.md"), "sh")[1]
+    with user.start(f"{follow} {stored}", start_new_session=True) as following:
+        first = wait_for(following, "done in")
+        land(user, "of-original")
+        wait_for(following, "done in")
+        following.terminate()
+        following.communicate()
+    assert "nothing new" in first
+    assert following.returncode == 0
     for one, name in ((copy, "of-copy"), (user, "of-original")):
         (released,) = one.folder.glob(".resequencer/warehouse/*/*__ledger/disposition=released/batch_group=2")
         assert sorted(pq.read_table(released)["message_id"].to_pylist()) == ["e4", f"{name}-2", f"{name}-3"]

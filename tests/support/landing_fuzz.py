@@ -230,11 +230,15 @@ class Fuzzer:
         self.landed.unreadable.add(f"cut-{self.count}.json.gz")
 
     def broken_gzip(self) -> None:
-        """The fault comes after all records."""
+        """The fault comes after all records. A wrong checksum discredits them."""
         self.count += 1
-        whole = gzip.compress(self.compressed(12)[1])
+        before = len(self.landed.undecodable)
+        lines, content = self.compressed(12)
+        whole = gzip.compress(content)
         wrong_checksum = whole[:-8] + b"\x01\x02\x03\x04" + whole[-4:]
         broken = self.random.choice([wrong_checksum, whole + b"rubbish after the end", whole + whole[:15]])
+        if broken is wrong_checksum:
+            self.keep(lines, 0, 0, before)
         self.write(f"broken-{self.count}.json.gz", broken)
         self.landed.unreadable.add(f"broken-{self.count}.json.gz")
 

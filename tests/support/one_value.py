@@ -61,7 +61,7 @@ DEEP = [nested(990, "lists"), nested(700, "objects"), nested(150, "objects"), ne
 KINDS = [None, "null", '"n/a"', "0.1", "9" * 40, "1e400", "true", "[]", "{}", '[1, "a", {"x": null}]', '{"a": 1, "a": 2}', TWINS, *DEEP]  # fmt: skip
 ALL = [*VALUES, TWINS, *DEEP]
 # Only these values may cost their record all its other fields.
-REJECTED_WHOLE = []
+REJECTED_WHOLE = ["9" * 1500, nested(990, "lists")]
 
 
 def good(id: str, **fields: Any) -> str:

@@ -20,8 +20,6 @@ from resequencer.advice.on_spark.lateness import lateness_by_ruleset, lateness_b
 from resequencer.advice.on_spark.policies import what_if
 from resequencer.advice.on_spark.reordering import reordering
 
-pytestmark = pytest.mark.long(part="oracle")
-
 POLICIES = (
     "policy string, ruleset string, order_group string, target_late_rate double, target_confidence double,"
     " late_cost double, wait_cost double, is_sequence boolean, bake_us bigint, start_number bigint, step bigint,"
@@ -57,6 +55,7 @@ def random_ledger(seed: int) -> tuple[Ledger, pd.DataFrame]:
     return ledger, arrivals
 
 
+@pytest.mark.long(part="oracle")
 @pytest.mark.parametrize("is_sequence", [True, False])
 def test_the_trade_off_is_what_was_written_down(spark: SparkSession, is_sequence: bool) -> None:
     ledger, arrivals = random_ledger(3)
@@ -136,6 +135,7 @@ def test_policies_by_hand(spark: SparkSession) -> None:
     assert rows["short"]["mean_completed_ms"] == 8_000
 
 
+@pytest.mark.long(part="oracle")
 def test_a_sequence_begins_where_the_ledger_begins_to_remember_it(spark: SparkSession) -> None:
     ledger = Ledger(newest_batch=9)
     # 1 to 40 are forgotten; 45 is missing. 7 had been passed over, and came late.
@@ -158,6 +158,7 @@ def test_a_sequence_begins_where_the_ledger_begins_to_remember_it(spark: SparkSe
     assert measured["buffer_occupancy"][0] >= 4
 
 
+@pytest.mark.long(part="oracle")
 def test_what_stands_in_begins_a_sequence_as_a_message_does(spark: SparkSession) -> None:
     ledger = Ledger()
     # Nothing is forgotten: 1 and 2 were stood in for, and 2 came after all.
@@ -174,6 +175,7 @@ def test_what_stands_in_begins_a_sequence_as_a_message_does(spark: SparkSession)
     assert (measured["sequence_id"], measured["message_count"], measured["reordered_count"]) == ("a", 2, 1)
 
 
+@pytest.mark.long(part="oracle")
 def test_what_comes_after_the_clock_is_not_of_the_curve(spark: SparkSession) -> None:
     ledger = Ledger()
     for number, at in [(1, 0), (3, 1), (2, 2)]:
@@ -185,6 +187,7 @@ def test_what_comes_after_the_clock_is_not_of_the_curve(spark: SparkSession) -> 
     assert set(curve["message_count"]) == {3}
 
 
+@pytest.mark.long(part="oracle")
 def test_no_bake_time_at_all_is_of_the_curve(spark: SparkSession) -> None:
     ledger, _ = random_ledger(4)
     frame = ledger.frame(spark, clock=EPOCH + timedelta(seconds=1000))
@@ -210,6 +213,7 @@ def test_a_stretch_of_history_is_judged_as_if_nothing_else_had_come(spark: Spark
     assert (row["message_count"], row["released_count"], row["total_wait_ms"]) == (3, 3, 1_000)
 
 
+@pytest.mark.long(part="oracle")
 def test_a_stretch_goes_on_from_where_it_begins(spark: SparkSession) -> None:
     ledger = Ledger(newest_batch=2)
     # By 3 s 1 has left, and 3 is held.
@@ -267,6 +271,7 @@ def test_classes_of_sequences_add_up_to_all(spark: SparkSession) -> None:
     assert orders.loc[[*"abcdef"], "sample_size"].sum() == orders["sample_size"].sum() / 2
 
 
+@pytest.mark.long(part="oracle")
 def test_with_many_rulesets_bake_times_are_the_same_for_all(spark: SparkSession) -> None:
     ledger = Ledger()
     names = [f"r{number}" for number in range(40)]
@@ -286,6 +291,7 @@ def test_with_many_rulesets_bake_times_are_the_same_for_all(spark: SparkSession)
     assert len(lates) == 40
 
 
+@pytest.mark.long(part="oracle")
 def test_advice_is_of_every_ruleset_and_slice(spark: SparkSession) -> None:
     ledger, _ = random_ledger(5)
     frame = ledger.frame(spark)
@@ -310,6 +316,7 @@ def test_advice_is_of_every_ruleset_and_slice(spark: SparkSession) -> None:
     assert past["is_covered"].notna().any()
 
 
+@pytest.mark.long(part="oracle")
 def test_reordering_by_the_rfcs(spark: SparkSession) -> None:
     ledger = Ledger()
     # RFC 4737, table 1, and RFC 5236, 8 a.
@@ -338,6 +345,7 @@ def test_reordering_by_the_rfcs(spark: SparkSession) -> None:
     assert (calm["displacement"], calm["n_reordering"]) == ({0: 1}, {})
 
 
+@pytest.mark.long(part="oracle")
 def test_history_that_lands_in_parts_is_advised_as_what_landed_in_time(spark: SparkSession) -> None:
     """Three later files: with them nothing that is said of waits and lateness is other than without."""
     chance = random.Random(3)
@@ -371,6 +379,7 @@ def test_history_that_lands_in_parts_is_advised_as_what_landed_in_time(spark: Sp
     assert (lateness["sample_size"], lateness["landed_late_count"]) == (400, 303)
 
 
+@pytest.mark.long(part="oracle")
 def test_waits_are_counted_from_where_lateness_is(spark: SparkSession) -> None:
     ledger = Ledger()
     # 2 landed a day late, and waits for 1 from then on: 5 s.

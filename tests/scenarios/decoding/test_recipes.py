@@ -33,6 +33,7 @@ from tests.support.tables import VERDICTS
 
 RECIPES = all_recipes()
 # One of each kind of page: changes of a database, documents in lines, a log, a device.
+IN_CI = "edi-x12"
 ALSO_SMALL = ("debezium-postgres", "edi-x12", "kafka", "mavlink")
 
 
@@ -40,7 +41,9 @@ ALSO_SMALL = ("debezium-postgres", "edi-x12", "kafka", "mavlink")
     ("recipe", "size"),
     [
         *(
-            pytest.param(one, "small", id=one.name, marks=pytest.mark.long(part="files"))
+            pytest.param(
+                one, "small", id=one.name, marks=() if one.name == IN_CI else pytest.mark.long(part="files")
+            )
             for one in RECIPES
             if one.name in ALSO_SMALL
         ),

@@ -104,6 +104,8 @@ def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Proj
     assert tested.success, failure_text(tested)
     assert throttled
     if runs == 2:
+        project.land("flood.json", [message("flood", 2 + number, 11) for number in range(SESSION_SIZE + 1)])
+        assert "13 messages would be held" in project.refusal(*STORED, as_of=at(12))
         return
     # The ledger is rebuilt; what was asked for stands.
     clock = at(runs * INTERVAL)

@@ -89,7 +89,12 @@ def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
     project.variables |= {
         "deliveries": {"format": "json", "path": str(folder)},
         "rulesets": [
-            {"name": "turns", "match": {"properties": [{"ruleset": "turns"}]}, "delivery": "acknowledged"},
+            {
+                "name": "turns",
+                "match": {"properties": [{"ruleset": "turns"}]},
+                "delivery": "acknowledged",
+                "on_failure": "fail",
+            },
             {"name": "all", "on_failure": "dead_letter"},
         ],
     }
@@ -220,6 +225,10 @@ def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
     assert project.query(
         "select count(*) as n, max(at) <= current_timestamp() as past from {s}.outcomes"
     ) == [(6, True)]
+    # A run reads that table, and stops at a failure because of on_failure: fail.
+    project.query("update {s}.outcomes set outcome = 'failed', detail = 'is full' where message_id = 't-1'")
+    stored = ("--select", "resequencer__inputs", "resequencer__ledger")
+    assert "is full" in project.refusal(*stored, deliveries={"relation": f"{project.schema}.outcomes"})
     with pytest.raises(ProcessorError, match="not a local folder"):
         Folder("s3://bucket/deliveries")
 

@@ -16,10 +16,12 @@ from tests.support.tables import OUTLETS, VERDICTS, contents
 AFTER = "2026-03-02T00:00:00Z"
 
 
-@pytest.mark.long(part="files")
 @pytest.mark.parametrize(
     ("files", "properties"),
-    [(100, 100_000), pytest.param(1000, 1_000_000, marks=pytest.mark.long(part="inputs"))],
+    [
+        pytest.param(100, 100_000, marks=pytest.mark.long(part="files")),
+        pytest.param(1000, 1_000_000, marks=pytest.mark.long(part="inputs")),
+    ],
 )
 @pytest.mark.usefixtures("verdicts_only")
 def test_whatever_lands(project: Project, files: int, properties: int) -> None:

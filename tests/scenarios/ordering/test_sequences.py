@@ -71,3 +71,11 @@ def run_own_data_tests(project, _prefix):
 def test_the_data_tests_hold_for_all_scenarios(seen):
     assert seen.looked.success, failure_text(seen.looked)
     assert "released_in_order" in {result.node.name for result in seen.looked.result.results}
+
+
+@Scenario(
+    {"r": {"outlets": {"released": "shared_out"}, "capacity": 3, "partition": 2}},
+    messages((1, 1), (2, 1), (3, 1)),
+)
+def test_a_ruleset_hands_over_only_its_partition_of_the_capacity(seen):
+    assert seen.rows("handover", "release_position, handover_batch_id") == [(1, 1), (2, 1), (3, 2)]

@@ -58,6 +58,36 @@ def messages(box: Box, model: str) -> set[str]:
     )
 
 
+def test_a_rebuild_by_the_newest_subscriptions_a_stop_before_the_ledger_and_retention(project):
+    def land(name, minute):
+        project.land(f"{name}.json", [{"message_id": name, "arrived_at": moment(minute)}])
+        project.variables["as_of"] = moment(minute)
+
+    routed = "select subscription from {s}.resequencer__messagebox where disposition = 'reference'"
+    project.variables = {
+        "subscriptions": [{"name": "none", "match": {"message_id": "other"}}],
+        "route_by": "newest",
+    }
+    land("old", 1)
+    project.run_for("messagebox")
+    assert project.query(routed) == []
+    project.variables["subscriptions"] = [{"name": "all", "match": "all"}]
+    project.run("--full-refresh", "--select", "+resequencer__ledger")
+    assert project.query(routed) == [("all",)]
+
+    land("new", 50)
+    project.run("--select", "resequencer__arrivals", "resequencer__messagebox")
+    tests = ("every_message_is_routed", "one_verdict_per_entry")
+    project.run("--select", *(f"+{test}" for test in tests))
+    assert len(project.query(routed)) == 2
+    project.variables["retain"] = "10m"
+    ledger = f"{{ledger: {project.schema}.resequencer__ledger}}"
+    assert project.invoke("run-operation", "forget_batches", "--args", ledger).success
+    assert len(project.query(routed)) == 1
+    assert project.query("select message_id from {s}.int_resequencer__publications") == [("new",)]
+    project.test("--select", *tests)
+
+
 @pytest.mark.long(part="messagebox")
 def test_what_is_done_is_forgotten(box: Box) -> None:
     subscribe = Report(

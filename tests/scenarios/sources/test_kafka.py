@@ -301,10 +301,12 @@ def test_a_password_reaches_the_broker_and_no_log(project, broker, call_macro, w
 
 
 # The first kill comes while records are taken in, and every other one while they are decided.
-@pytest.mark.long(part="sources")
 @pytest.mark.parametrize(
     ("count", "kills"),
-    [(400, 1), pytest.param(50_000 * TIMES, 2 * TIMES, marks=pytest.mark.long(part="kills"))],
+    [
+        pytest.param(400, 1, marks=pytest.mark.long(part="sources")),
+        pytest.param(50_000 * TIMES, 2 * TIMES, marks=pytest.mark.long(part="kills")),
+    ],
 )
 def test_killed_runs_lose_and_double_nothing(
     project: Project, broker: Broker, tmp_path: Path, count: int, kills: int

@@ -274,8 +274,13 @@ def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None
     assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
 
 
-@pytest.mark.long(part="sources")
-@pytest.mark.parametrize("by", [None, pytest.param("sequence_id", marks=pytest.mark.long(part="histories"))])
+@pytest.mark.parametrize(
+    "by",
+    [
+        pytest.param(None, marks=pytest.mark.long(part="sources")),
+        pytest.param("sequence_id", marks=pytest.mark.long(part="histories")),
+    ],
+)
 def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Project, by: str | None) -> None:
     """Spark holds times beyond the years 1 to 9999; such a row would be new for ever, or a repeat of itself."""
     create(project, "timestamp")

@@ -49,11 +49,15 @@ def following(project: ProcessProject, *arguments: str, **settings: Any) -> Iter
         assert not left_running(process.pid)
 
 
-@pytest.mark.long(part="targets")
 @pytest.mark.parametrize(
     ("models", "table", "rows"),
     [
-        ("resequencer__arrivals", "resequencer__arrivals", "kind = 'record'"),
+        pytest.param(
+            "resequencer__arrivals",
+            "resequencer__arrivals",
+            "kind = 'record'",
+            marks=pytest.mark.long(part="targets"),
+        ),
         pytest.param(
             "+resequencer__ledger",
             "resequencer__ledger",
