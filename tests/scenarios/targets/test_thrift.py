@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -17,8 +18,13 @@ pytestmark = pytest.mark.long(part="targets")
 RULESETS = [{"name": "orders", "bake_time": "1m"}]
 
 
-def test_a_thrift_server_gives_what_an_embedded_spark_gives(project: Project, tmp_path: Path) -> None:
+def test_a_thrift_server_gives_what_an_embedded_spark_gives(
+    project: Project, tmp_path: Path, monkeypatch
+) -> None:
     settings: dict[str, Any] = {"rulesets": RULESETS, "python_models": False}
+    monkeypatch.setenv("STORAGE_KEY", "hush'\\${x}")
+    options = {"fs.s3a.secret.key": "{{ env_var('STORAGE_KEY') }}"}
+    settings["landing"] = {"format": "json", "path": str(project.landing), "options": options}
     (tmp_path / "server").mkdir()
     with thrift_server(tmp_path / "server") as server:
         over_thrift = ProcessProject(
@@ -40,6 +46,9 @@ def test_a_thrift_server_gives_what_an_embedded_spark_gives(project: Project, tm
         ]
         assert left == []
 
+    written = [*project.landing.parent.rglob("*.sql"), *tmp_path.rglob("*.log")]
+    assert "dbt.log" in {file.name for file in written}
+    assert [file for file in written if re.search(r"hush|u0068.u0075", file.read_text())] == []
     warehouse = tmp_path / "server" / "warehouse" / "lake.db"
     assert stored_differences(SparkSession.active().sql, project.schema, warehouse) == []
     outcomes = project.query(
