@@ -78,12 +78,12 @@ def project(root: Path, changed: Mapping[str, str] | None = None) -> Project:
 def test_each_check_finds_its_faults(tmp_path: Path) -> None:
     assert {check: len(texts) for check, texts in project(tmp_path).faults().items()} == {
         "cycles between folders of macros": 0,
-        "descriptions of macros": 5,
+        "descriptions of macros": 4,
         "descriptions and unit tests of steps": 2,
         # Of five models two are described and one has columns, one of which is not described.
         "descriptions of models and columns": 8,
         # None of four is on a page.
-        "macros neither public nor private": 4,
+        "macros neither public nor private": 3,
         "macros that end without a return": 0,
         # None of the five has a test of its key; the ledger is for everybody.
         "tests of models": 6,
@@ -97,7 +97,6 @@ def test_faults_of_documentation_are_named(tmp_path: Path) -> None:
         "keys/rank has arguments ['key'], but its YAML lists ['value']",
         "modes/hold: rows_ has no description",
         "modes/hold: rows_ has no type that dbt knows",
-        "settings/has_mode has no description",
     ]
     assert given.undocumented_steps() == [
         "resequencer__ledger has no columns",
@@ -167,7 +166,6 @@ def test_a_macro_is_on_a_page_or_marked_as_private(tmp_path: Path) -> None:
     assert given.unmarked_macros() == [
         "keys/_part is not in the docs. If it is private, set docs: {show: false}",
         "keys/position is private, and a page calls it",
-        "settings/has_mode is not in the docs. If it is private, set docs: {show: false}",
     ]
 
 
