@@ -10,9 +10,8 @@ from pathlib import Path
 
 import pytest
 from tests.support.endless_run import ENDLESS, ended, started
-
-from .small_project import small_project
-from .spark_home import spark_settings
+from tests.support.small_project import small_project
+from tests.support.spark_home import spark_settings
 
 # What Spark computes before the model's own statement.
 ENDLESS_STEP = (

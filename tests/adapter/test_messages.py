@@ -6,10 +6,9 @@ from pathlib import Path
 
 import pytest
 from tests.support.project import Project
+from tests.support.small_project import environment, run_dbt, run_python, small_project
+from tests.support.spark_home import free_port, spark_settings
 from tests.support.warm_spark import ATTACH, warm_spark
-
-from .small_project import environment, run_dbt, run_python, small_project
-from .spark_home import free_port, spark_settings
 
 STATEMENT = "create or replace table small.one using delta as select 1 as id"
 

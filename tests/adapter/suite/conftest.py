@@ -10,8 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
-from ..spark_home import connect_server, spark_settings
+from tests.support.spark_home import connect_server, spark_settings
 
 
 @pytest.fixture(scope="session")
