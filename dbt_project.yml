@@ -16,7 +16,7 @@ flags:
   send_anonymous_usage_stats: false
 
 on-run-start: "{{ validate_settings() }}"
-on-run-end: "{{ log_batch() }}{{ compile_again() if builds_only_package() }}"
+on-run-end: "{{ log_batch() }}{{ restore_codegen() if builds_only_package() }}"
 
 models:
   resequencer:

@@ -11,7 +11,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
@@ -29,8 +29,8 @@ LEDGER = "resequencer__ledger"
 FOR_EVERYBODY = "resequencer__"
 # For models whose columns a macro defines: the macro's file, and the key of the row type in it.
 WRITTEN_OUT = {
-    LEDGER: ("macros/rows/row_fields.sql", "ledger"),
-    "resequencer__messagebox": ("macros/messagebox/_box_types.sql", "messagebox"),
+    LEDGER: ("macros/rows/types.sql", "ledger"),
+    "resequencer__messagebox": ("macros/rows/messagebox_types.sql", "messagebox"),
 }
 # Columns with a fixed set of values, which a test must list.
 CHOICES = {"reason", "status", "state", "verdict", "kind", "status_code", "waits_for"}
@@ -41,8 +41,6 @@ KEY_TESTS = {"unique", "unique_together", "one_verdict_per_arrival"}
 # The `meta` key for a model without a key of its own. It names the model, or the file in tests/, whose test
 # checks that the rows are unique.
 KEY_TESTED_BY = "key_tested_by"
-# The file that lists the ledger's row kinds, as category -> dispositions.
-DISPOSITIONS = "macros/storage/ledger_dispositions.sql"
 
 
 @dataclass(frozen=True)
@@ -67,6 +65,7 @@ class Edge:
         return f"{self.caller.folder} -> {self.called.folder}: {self.caller.name} calls {self.called.name}"
 
 
+@cache
 def parsed(path: Path) -> nodes.Template:
     """Return the Jinja of a file, as dbt reads it."""
     return get_environment(None).parse(path.read_text(encoding="utf-8"))
@@ -255,9 +254,9 @@ class Project:
         for macro in macros.values():
             entry = entries.get(macro.name)
             where = f"{macro.folder}/{macro.name}"
-            if entry is None and macro.name in self.macros:
+            if entry is None:
                 continue  # an internal macro has a header comment instead
-            if entry is None or not entry.get("description"):
+            if not entry.get("description"):
                 problems.append(f"{where} has no description")
                 continue
             arguments = entry.get("arguments") or []
@@ -274,7 +273,7 @@ class Project:
         return problems
 
     def unmarked_macros(self) -> list[str]:
-        """Return a message for each macro that is neither public (named in the docs) nor marked private."""
+        """Return a message for each macro that has YAML but no page, or a page but no YAML."""
         pages = [*(self.root / "docs").rglob("*.md"), *self.root.glob("README.md")]
         text = "\n".join(page.read_text(encoding="utf-8") for page in pages)
         called = set(re.findall(r"\{\{-?\s*(?:resequencer\.)?(\w+)\(|run-operation (\w+)", text))
@@ -282,14 +281,23 @@ class Project:
         problems = []
         for macro in (self.macros | self.generic_tests).values():
             where = f"{macro.folder}/{macro.name}"
-            entry = self.said_of_macros.get(macro.name, {})
-            is_private = not entry or (entry.get("docs") or {}).get("show") is False
+            is_private = macro.name not in self.said_of_macros
             name = macro.name.removeprefix("test_")
             if is_private and macro.name in names:
-                problems.append(f"{where} is private, and a page calls it")
+                problems.append(f"{where} has no YAML, but a page calls it")
             if not is_private and (name.startswith("_") or not re.search(rf"\b{name}\b", text)):
-                problems.append(f"{where} is not in the docs. If it is private, set docs: {{show: false}}")
+                problems.append(f"{where} is not in the docs. If it is internal, remove its YAML")
         return problems
+
+    def leaked_macros(self) -> list[str]:
+        """Return a message for each use of a private macro (`_name`) outside its file."""
+        users = [*(self.root / "macros").rglob("*.sql"), *(self.root / "models").rglob("*.sql")]
+        return [
+            f"{self.shown(path)} uses {name}, which is private to {self.shown(self.macros[name].path)}"
+            for path in sorted(users)
+            for name in sorted({one.name for one in parsed(path).find_all(nodes.Name)} & self.macros.keys())
+            if name.startswith("_") and self.macros[name].path != path
+        ]
 
     def unended_macros(self) -> list[str]:
         """Return a message for each macro that returns a value on some paths only."""
@@ -379,10 +387,9 @@ class Project:
                     f"{name}.{column} is not described" for column in fields if column not in columns
                 ]
                 problems += [f"{name} has no column {column}" for column in columns if column not in fields]
-            if name == LEDGER and (self.root / DISPOSITIONS).is_file():
-                kinds = [
-                    kind for of_a_kind in written_out(self.root / DISPOSITIONS).values() for kind in of_a_kind
-                ]
+            if name == LEDGER and (self.root / file).is_file():
+                lists = written_out(self.root / file)
+                kinds = lists["kept"] + lists["carried"]
                 text = entry.get("description", "")
                 problems += [
                     f"{name} does not say what {kind} is" for kind in kinds if f"| `{kind}` |" not in text
@@ -402,6 +409,7 @@ class Project:
             "descriptions of models and columns": self.undocumented_columns(),
             "macros neither public nor private": self.unmarked_macros(),
             "macros that end without a return": self.unended_macros(),
+            "private macros outside their file": self.leaked_macros(),
             "tests of models": self.untested_models(),
         }
 

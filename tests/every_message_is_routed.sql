@@ -53,7 +53,7 @@ standing as (
     where
         disposition in ('reference', 'unroutable')
         or (disposition = 'change' and kind = 'failure')
-        or (disposition in ('failure', 'after_clock') and batch_group = {{ newest_box_batch() }})
+        or (disposition in ('failure', 'after_clock') and batch_group = {{ newest_messagebox_number() }})
     group by intake, place
 
 ),
@@ -75,7 +75,7 @@ unpublished as (
             ) found as refused_intake, refused_place
     ) as unread
     inner join bounds on unread.intake <= bounds.settled_to
-    where unread.intake > {{ forgotten_arrivals() }}
+    where unread.intake > {{ last_deleted_arrival() }}
 
 ),
 

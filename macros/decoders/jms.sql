@@ -33,5 +33,14 @@
     {%- else -%}
         {%- set found = message_property(name, of_application) -%}
     {%- endif -%}
-    {%- do return(json_texts(message, found)) -%}
+    {%- do return(with_json_fields(message, found)) -%}
+{%- endmacro %}
+
+{% macro unwrapped_jms_property(value) -%}
+    {#-
+        SQL that unwraps a typed property of Kafka Connect's JMS sources, such as {"propertyType": "integer", "integer": 5}. Any other value
+        is unchanged.
+    -#}
+    {%- set typed = 'get_json_object(' ~ value ~ ", concat('$.', get_json_object(" ~ value ~ ", '$.propertyType')))" -%}
+    {%- do return('if(startswith(' ~ value ~ ", '{') and contains(" ~ value ~ ", '\"propertyType\":'), " ~ typed ~ ', ' ~ value ~ ')') -%}
 {%- endmacro %}

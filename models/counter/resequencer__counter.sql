@@ -14,7 +14,7 @@
     atomically as one partition. It reads only earlier runs, so repeating it gives the same result. Of two concurrent runs, one fails.
 -#}
 {%- set counter = settings().counter or {'relation': this, 'cursor': 'counting_run', 'by': 'counting_run', 'order_by': '1'} -%}
-{%- set run = counting_run(load_relation(this) if execute else none) -%}
+{%- set run = next_counting_run(load_relation(this) if execute else none) -%}
 
 with counted as (
 
@@ -59,5 +59,5 @@ final as (
 
 select * from final
 {% if is_incremental() -%}
-{{ unless_overtaken('select max(newest.counting_run) from ' ~ this ~ ' as newest', run) }}
+{{ concurrent_write_guard('select max(newest.counting_run) from ' ~ this ~ ' as newest', run) }}
 {%- endif %}

@@ -159,7 +159,7 @@ unit_tests:
       came_after_all). Descending sequences are mirrored (down).
     overrides:
       macros:
-        resend_run: {number: 7, has_table: true, seen: 4, newest: 5, clock_us: 100000000}
+        plan_resend_run: {number: 7, has_table: true, seen: 4, newest: 5, clock_us: 100000000}
         resend_outcomes_relation: >
           select message_id, outcome, timestamp_seconds(at) as at from values
           ('reported', 'delivered', 95), ('reported_before', 'delivered', 75), ('failed', 'failed', 95), ('unknown', 'delivered', 95)
@@ -293,7 +293,7 @@ unit_tests:
       gap that continues beyond a request is still requested (behind).
     overrides:
       macros:
-        resend_run: {number: 7, has_table: true, seen: 4, newest: 5, clock_us: 100000000}
+        plan_resend_run: {number: 7, has_table: true, seen: 4, newest: 5, clock_us: 100000000}
         resend_outcomes_relation: select cast(null as string) as message_id, cast(null as string) as outcome, cast(null as timestamp) as at where false
       vars:
         resequencer__policies: []

@@ -1,6 +1,6 @@
 with ranges as (
 
-    {{ range_rows(closed='false') }}
+    {{ missing_range_rows(closed='false') }}
 
 ),
 

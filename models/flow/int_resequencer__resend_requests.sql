@@ -6,7 +6,7 @@
         full_refresh=false,
         enabled=var('resequencer__resend', none) is not none,
         pre_hook="{{ check_overwrite_mode() }}",
-        post_hook="{{ tidy_resend_requests() }}",
+        post_hook="{{ clean_up_resend_requests() }}",
         tblproperties={
             'delta.deletedFileRetentionDuration': version_retention(),
             'delta.logRetentionDuration': version_retention(),
@@ -22,7 +22,7 @@
 {%- set ledger = ref('resequencer__ledger') -%}
 {%- set known_windows = ref('int_resequencer__windows') -%}
 {%- set inputs = ref('resequencer__inputs') if settings().deliveries is not none else none -%}
-{%- set run = resend_run(ledger) -%}
+{%- set run = plan_resend_run(ledger) -%}
 
 with windows as (
 
@@ -46,7 +46,7 @@ closed as (
 ranges as (
 
     -- One row per gap of these and of the open sequences, whatever its status.
-    {{ range_rows(closed, run.newest) }}
+    {{ missing_range_rows(closed, run.newest) }}
 
 ),
 
@@ -81,26 +81,26 @@ reported as (
 line as (
 
     -- All of the above, combined per sequence.
-    {{ request_line_rows() }}
+    {{ ranges_and_requests() }}
 
 ),
 
 standing as (
 
-    {{ standing_rows() }}
+    {{ ranges_with_neighbors() }}
 
 ),
 
 chunked as (
 
     -- One row per open request, and per chunk that has not been requested.
-    {{ chunked_rows() }}
+    {{ unrequested_chunks() }}
 
 ),
 
 requests as (
 
-    {{ request_rows(run) }}
+    {{ resend_request_rows(run) }}
 
 ),
 
@@ -129,5 +129,5 @@ final as (
 
 select * from final
 {% if run.has_table -%}
-{{ unless_overtaken("select newest.run_number from " ~ this ~ " as newest where newest.disposition = 'open' and newest.request_id is null", run.number) }}
+{{ concurrent_write_guard("select newest.run_number from " ~ this ~ " as newest where newest.disposition = 'open' and newest.request_id is null", run.number) }}
 {%- endif %}

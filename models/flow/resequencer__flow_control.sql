@@ -18,7 +18,7 @@ messages as (
         sequence_id,
         epoch,
         disposition,
-        {{ tried_text(settings().producer) }} as producer
+        {{ try_as_string(settings().producer) }} as producer
     from {{ with_contents(ref('resequencer__ledger')) }}
     where
         disposition in ('pending', 'released', 'bypass')
@@ -109,14 +109,14 @@ final as (
         shared.ruleset,
         shared.sequence_id,
         shared.producer,
-        {{ as_published('shared.next_expected', 'shared.') }} as next_expected,
+        {{ public_number('shared.next_expected', 'shared.') }} as next_expected,
         coalesce(missing.missing, array()) as missing,
         shared.buffer_size,
         shared.buffered,
         -- The room is shared evenly. The remainder goes to the first producers.
         shared.room div shared.producer_count
         + case when shared.producer_place <= shared.room % shared.producer_count then 1 else 0 end as credits,
-        {{ as_published('shared.window_end', 'shared.') }} as window_end,
+        {{ public_number('shared.window_end', 'shared.') }} as window_end,
         cast(shared.buffered / shared.buffer_size as double) as occupancy,
         cast(coalesce(drained.released_count, 0) / batch.seconds as double) as drain_per_second,
         timestamp_micros(shared.updated_us) as updated_at,

@@ -11,7 +11,7 @@
 -- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__routed') }}
 {%- do ref('int_resequencer__lookback_rows') if not execute and feature_enabled('lookback') %}
 {%- set batch = current_batch() %}
-{%- set routed = routed_bounds(batch.get('routed_from') | tojson, batch.get('routed_to') | tojson) %}
+{%- set routed = routed_batch_fields(batch.get('routed_from') | tojson, batch.get('routed_to') | tojson) %}
 {%- set this_batch -%}
     named_struct(
             'number', cast({{ batch.number }} as bigint),
@@ -24,7 +24,7 @@
             'inputs_to', cast({{ batch.inputs_to | tojson }} as bigint),
             'begins_anew', {{ (batch.begins_anew or false) | tojson }},
             'order_groups', {{ sql_text(order_groups() | tojson) }},
-            'arrivals_by', {{ sql_text(batches_by()) }},
+            'arrivals_by', {{ sql_text(batch_position_kind()) }},
             'arrivals_version', cast({{ batch.get('arrivals_version') | tojson }} as bigint){{ routed }}
         )
 {%- endset %}
@@ -58,7 +58,7 @@ union all
 select
     {{ ledger_row({'intake': 'intake', 'settled_at': clock, 'disposition': "'missed'", 'batch_id': number}) }}
 from (
-    select * from {{ overlooked_rows(batch, ref('int_resequencer__routed')) }}
+    select * from {{ late_rows(batch, ref('int_resequencer__routed')) }}
     where place is null
 ) as overlooked
 lateral view explode(sequence(1, new_count)) copies as copy

@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral') }}
 
-{#- The columns of the ledger's rows. To add one, add it here, to macros/rows/row_fields.sql and to the ledger's YAML. -#}
+{#- The columns of the ledger's rows. To add one, add it here, to macros/rows/types.sql and to the ledger's YAML. -#}
 with row_kinds as (
 
     select * from {{ ref('int_resequencer__ordering_rows_exploded') }}
@@ -53,7 +53,7 @@ described as (
         case when is_message then message.properties{{ stand_in_contents('properties') }} end as properties,
         case when is_message then message.body{{ stand_in_contents('body') }} end as body,
         case when is_message then message.body_hash end as body_hash,
-        {%- if carries_passthrough() %}
+        {%- if ledger_has_passthrough() %}
         case when is_message then message.passthrough end as passthrough,
         {%- endif %}
         case

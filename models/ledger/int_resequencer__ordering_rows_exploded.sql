@@ -75,7 +75,7 @@ final as (
         row_kind = 'message' and verdict = 'pending' as is_pending,
         row_kind in ('head', 'state', 'closed') as is_state,
         row_kind in ('message', 'left', 'claim', 'fill') as has_arrival,
-        case when row_kind = 'stand_in' then {{ as_published(number_at('(position - back)')) }} end as stood_in_number
+        case when row_kind = 'stand_in' then {{ public_number(number_at('(position - back)')) }} end as stood_in_number
     from exploded
 
 )

@@ -28,10 +28,10 @@ final as (
         * except (suspends_after_us, has_changed, reference),
         has_changed or delivery_state is distinct from before.gate or (closed_us is null and changed_us > before.updated_us) as has_changed,
         coalesce(before.begins_at, start_number) as begins_at,
-        {{ as_published(
+        {{ public_number(
             'coalesce(try_add(threshold_number, step), if(threshold_number is null, coalesce(before.begins_at, start_number), null))'
         ) }} as next_number,
-        coalesce({{ key_value_text('coalesce(last_key_value, before_last_key_value)') }}, cast({{ as_published('last_number') }} as string))
+        coalesce({{ key_value_text('coalesce(last_key_value, before_last_key_value)') }}, cast({{ public_number('last_number') }} as string))
             as last_text,
         named_struct(
             'threshold', case when not is_ranked then threshold_number end,

@@ -23,7 +23,7 @@ with verdicts as (
 
 final as (
 
-    select /*+ repartition({{ partitions_of_batch() }}, sequence_hash) */
+    select /*+ repartition({{ batch_partition_count() }}, sequence_hash) */
         kind, sequence_hash, order_group, sequence_id, epoch, is_orderable, writes_state, is_new, position, sequence_number, key_value,
         start_position, arrival_moment, rejection_outlet, message, extras, skipped, threshold, last, is_eligible, is_accepted,
         gap_seen_us, ready_moment, release_moment, release_us, release_position, is_ready, verdict, reason,

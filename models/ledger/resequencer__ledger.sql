@@ -3,10 +3,10 @@
         materialized='incremental',
         incremental_strategy='insert_overwrite',
         partition_by=['disposition', 'batch_group'],
-        pre_hook=["{{ check_overwrite_mode() }}", "{{ stamp_commit(current_batch()) }}", "{{ omit_unused_columns() }}"],
+        pre_hook=["{{ check_overwrite_mode() }}", "{{ set_commit_metadata(current_batch()) }}", "{{ omit_unused_columns() }}"],
         post_hook=[
-            "{{ stamp_commit(none) }}", "{{ carry_messages_whole(begins=false) }}", "{{ count_batch() }}", "{{ compile_again() }}",
-            "{{ tidy_ledger(current_batch()) }}", "{{ check_undecodable() }}", "{{ compile_for_lake() if builds_only_package() }}",
+            "{{ set_commit_metadata(none) }}", "{{ tune_spark_for_ledger(begins=false) }}", "{{ count_batch() }}", "{{ restore_codegen() }}",
+            "{{ clean_up_ledger(current_batch()) }}", "{{ check_undecodable() }}", "{{ set_codegen_for_lake() if builds_only_package() }}",
         ],
         tblproperties={
             'resequencer.format': stored_format() | string,
@@ -35,7 +35,7 @@
             'previous_clock', batch.previous_clock, 'arrivals_from', batch.arrivals_from,
             'arrivals_to', batch.arrivals_to, 'inputs_from', batch.inputs_from, 'inputs_to', batch.inputs_to,
             'begins_anew', batch.begins_anew, 'order_groups', batch.order_groups, 'arrivals_by', batch.arrivals_by,
-            'arrivals_version', batch.arrivals_version{{ routed_bounds('batch.routed_from', 'batch.routed_to') }}
+            'arrivals_version', batch.arrivals_version{{ routed_batch_fields('batch.routed_from', 'batch.routed_to') }}
         )
 {%- endset %}
 select
@@ -77,6 +77,6 @@ final as (
 
 select * from final
 {% if is_incremental() or batch.is_rebuild -%}
-{{ unless_overtaken("select newest.batch.number from " ~ this ~ " as newest where newest.disposition = 'current'", batch.number) }}
+{{ concurrent_write_guard("select newest.batch.number from " ~ this ~ " as newest where newest.disposition = 'current'", batch.number) }}
 {%- endif %}
 {% endif %}

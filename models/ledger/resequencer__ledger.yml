@@ -6,9 +6,8 @@ models:
       The ledger holds all ordering state, and each run writes to it in one commit. A batch is a run that decided something.
       docs/how-it-works.md explains the decisions.
 
-      Some columns are structs, such as `head`, `gap` and `attempt`. `macros/rows/row_fields.sql` lists their fields, and
-      `_rows_macros.yml` in the same folder describes them. With resequencer__passthrough_columns, a last column `passthrough` holds
-      those fields as text.
+      Some columns are structs, such as `head`, `gap` and `attempt`. `macros/rows/types.sql` lists and describes their fields.
+      With resequencer__passthrough_columns, a last column `passthrough` holds those fields as text.
 
       The column `disposition` gives the kind of each row:
 
@@ -53,17 +52,17 @@ models:
             # Arrivals of the batches that resequencer__retain has kept, except cursor values with missed rows.
             arrivals_where: >
               intake <= (select batch.arrivals_to from {{ ref('resequencer__ledger') }} where disposition = 'current')
-              and intake > {{ forgotten_arrivals() }}
+              and intake > {{ last_deleted_arrival() }}
               and intake not in (select intake from {{ ref('resequencer__ledger') }} where disposition = 'missed')
             verdicts_where: >
-              intake > {{ forgotten_arrivals() }}
+              intake > {{ last_deleted_arrival() }}
               and intake not in (select intake from {{ ref('resequencer__ledger') }} where disposition = 'missed')
               and (
                 disposition in ('released', 'bypass', 'failure', 'nohit')
                 or (disposition = 'pending' and batch_group = (select batch.number from {{ ref('resequencer__ledger') }} where disposition = 'current'))
               )
     columns:
-      # The columns are in table order (macro row_fields, row ledger). macros/rows/_rows_macros.yml describes the structs.
+      # The columns are in table order (macro row_fields, row ledger). macros/rows/types.sql describes the structs.
       - {name: ruleset, data_type: string, description: "The ruleset that matched the message. Null if none matched, and in rows about a sequence."}
       - {name: order_group, data_type: string, description: "The ruleset, or the order_group that it shares with other rulesets."}
       - {name: sequence_id, data_type: string, description: "The sequence id. It is '' if the ruleset puts all messages in one sequence."}

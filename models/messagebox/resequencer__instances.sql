@@ -15,7 +15,7 @@ final as (
         {{ messagebox_uid('class', 'class') }} as class_uid,
         case when state in (2, 64) then {{ messagebox_uid('process', 'process_id') }} end as process_uid,
         state,
-        {{ state_name('state') }} as state_name,
+        {{ instance_state_name('state') }} as state_name,
         subscription,
         timestamp_micros(created_us) as created_at,
         timestamp_micros(changed_us) as changed_at,

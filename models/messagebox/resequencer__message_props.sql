@@ -30,7 +30,7 @@ not_routed as (
             intake,
             place
         from box
-        where disposition = 'after_clock' and batch_group = {{ newest_box_batch() }}
+        where disposition = 'after_clock' and batch_group = {{ newest_messagebox_number() }}
     ) as waiting on publications.intake = waiting.intake and publications.place = waiting.place
 
 ),

@@ -19,7 +19,7 @@ open_rows as (
             reference.place,
             reference.queue
         from box
-        where disposition = 'open' and batch_group = {{ newest_box_batch() }}
+        where disposition = 'open' and batch_group = {{ newest_messagebox_number() }}
         union all
         select
             intake,
@@ -37,7 +37,7 @@ failed as (
         intake,
         place
     from box
-    where disposition = 'failure' and batch_group = {{ newest_box_batch() }}
+    where disposition = 'failure' and batch_group = {{ newest_messagebox_number() }}
 
 ),
 
@@ -60,7 +60,7 @@ settled as (
             settled_us
         from box
         where disposition = 'reference' or (disposition = 'change' and kind in ('reference', 'ordered', 'failure'))
-        {% if has_ordered() -%}
+        {% if has_ordered_subscriptions() -%}
         union all
         -- References of ordered subscriptions are settled by the ledger and by delivery outcomes.
         select

@@ -5,7 +5,7 @@
         partition_by=['disposition', 'batch_group'],
         enabled=var('resequencer__subscriptions', none) is not none,
         pre_hook="{{ check_overwrite_mode() }}",
-        post_hook=["{{ compile_again() }}", "{{ route_on() }}", "{{ log_routing() }}", "{{ warn_of_repeated_ids() }}", "{{ tidy_messagebox() }}"],
+        post_hook=["{{ restore_codegen() }}", "{{ write_remaining_batches() }}", "{{ log_routing() }}", "{{ warn_of_repeated_ids() }}", "{{ clean_up_messagebox() }}"],
         tblproperties={
             'delta.dataSkippingNumIndexedCols': '0',
             'delta.deletedFileRetentionDuration': version_retention(),
@@ -74,7 +74,7 @@ reported as (
     select reported.*
     from {{ ref('int_resequencer__box_reports') }} as reported
     cross join wave
-    where {{ within_wave('reported.at') }}
+    where {{ is_in_messagebox_batch('reported.at') }}
 
 ),
 
@@ -323,7 +323,7 @@ answer_rows as (
     select
         {{ messagebox_row({
             'intake': 'intake', 'place': 'place', 'input': 'record', 'kind': 'kind', 'reason': 'problem',
-            'detail': 'coalesce(fault.detail, ' ~ rejection_detail('problem', 'record') ~ ')', 'raw_record': 'raw_record',
+            'detail': 'coalesce(fault.detail, ' ~ rejected_input_detail('problem', 'record') ~ ')', 'raw_record': 'raw_record',
             'at_us': 'case when at.us > -9223372036854775808 then at.us else (select this_wave.clock_us from wave as this_wave) end',
             'disposition': "case when problem is null then 'applied' else 'rejected' end",
         }) }}
@@ -424,8 +424,8 @@ final as (
 )
 {% endif %}
 
-select /*+ coalesce({{ writing_tasks() }}) */ * from final
-{{ unless_overtaken(
+select /*+ coalesce({{ write_task_count() }}) */ * from final
+{{ concurrent_write_guard(
     "select case when newest.batch.invocation = '" ~ invocation_id ~ "' then " ~ (run.last or 0) ~ " else newest.batch.number end from " ~ messagebox_relation()
     ~ " as newest where newest.disposition = 'current'", (run.last or 0) + 1
 ) }}

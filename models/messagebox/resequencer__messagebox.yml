@@ -87,7 +87,7 @@ models:
         description: For a changed reference, when it entered the queue.
       - name: entered_as
         description: >
-          For an ordered subscription, the tie-breaker among references that entered the queue at the same time (macro entered_as). Null
+          For an ordered subscription, the tie-breaker among references that entered the queue at the same time (macro queue_entry_order). Null
           until it enters.
       - name: settled_us
         description: When it was done.

@@ -29,7 +29,7 @@ later as (
         attempts,
         settled_us
     from box
-    where (disposition = 'failure' and batch_group = {{ newest_box_batch() }}) or (disposition = 'change' and kind = 'failure')
+    where (disposition = 'failure' and batch_group = {{ newest_messagebox_number() }}) or (disposition = 'change' and kind = 'failure')
 
 ),
 

@@ -54,7 +54,7 @@ waiting as (
         box.instance.version
     from box
         lateral view inline(box.spells) spell as instance_key, subscription, correlation, from_place, until_place
-    where box.disposition = 'instance' and box.batch_group = {{ newest_box_batch() }}
+    where box.disposition = 'instance' and box.batch_group = {{ newest_messagebox_number() }}
 
 ),
 

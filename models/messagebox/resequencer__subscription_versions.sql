@@ -4,7 +4,7 @@
         incremental_strategy='insert_overwrite',
         partition_by=['version'],
         full_refresh=false,
-        pre_hook=["{{ forget_unused_versions() }}", "{{ check_overwrite_mode() }}"],
+        pre_hook=["{{ delete_unused_subscription_versions() }}", "{{ check_overwrite_mode() }}"],
         enabled=var('resequencer__subscriptions', none) is not none,
     )
 }}
@@ -18,7 +18,7 @@
 {%- set run = last.get('run', 0) + 1 %}
 with settings as (
 
-    {{ definition_rows() }}
+    {{ subscription_definition_rows() }}
 
 ),
 
@@ -102,5 +102,5 @@ final as (
 
 select * from final
 {%- if execute and model_relation('resequencer__messagebox') is not none %}
-{{ unless_overtaken("select newest.batch.run from " ~ model_relation('resequencer__messagebox') ~ " as newest where newest.disposition = 'current'", run) }}
+{{ concurrent_write_guard("select newest.batch.run from " ~ model_relation('resequencer__messagebox') ~ " as newest where newest.disposition = 'current'", run) }}
 {%- endif %}

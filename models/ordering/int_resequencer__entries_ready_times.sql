@@ -37,7 +37,7 @@ with_waits as (
         case
             when not is_accepted then null
             when position = coalesce(previous_accepted.position + 1, threshold + 1, start_position) then arrival_moment
-            else greatest(arrival_moment, coalesce(gap_deadline, {{ never() }}))
+            else greatest(arrival_moment, coalesce(gap_deadline, {{ last_moment() }}))
         end as waits_until
     from with_predecessors
 
@@ -64,9 +64,9 @@ ready as (
         * except (waits_until, lower_waits_until, places, places_below, released_before),
         case
             when extras.ready_moment is not null then extras.ready_moment
-            when is_accepted then {{ unless_never('greatest(lower_waits_until, waits_until)') }}
+            when is_accepted then {{ null_if_last_moment('greatest(lower_waits_until, waits_until)') }}
         end as ready_moment,
-        {{ unless_never('lower_waits_until') }} as previous_ready_moment,
+        {{ null_if_last_moment('lower_waits_until') }} as previous_ready_moment,
         coalesce(extras.release_position, released_before + places_below + if(is_accepted and kind = 'message', places, 0))
             as release_position
     from running

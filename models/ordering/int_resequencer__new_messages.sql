@@ -4,7 +4,7 @@
 -- A moment is a struct that sorts events: `us` is the time in microseconds since 1970, and the other fields break ties.
 -- depends_on: {{ ref('int_resequencer__current_batch') }}
 {%- set batch = current_batch() %}
-{%- set intakes = intakes_of(batch, 'routed', 'arrivals') %}
+{%- set intakes = loading_run_columns(batch, 'routed', 'arrivals') %}
 with routed as (
 
     select * from {{ with_features(ref('int_resequencer__routed')) }}
@@ -23,7 +23,7 @@ taken_in as (
         {{ ingest_of_arrival(batch) }} as ingest
     from routed
     {{ intakes.join }}
-    where {{ is_taken_in(batch) }}
+    where {{ is_in_batch(batch) }}
 
 ),
 

@@ -32,7 +32,7 @@ judged as (
         is_eligible and position <= threshold and position <= enclosing_range.range_end
         and (enclosing_range.state = 'forgotten' or is_first_real_copy) as was_skipped,
 
-        -- A copy with another body was still held when this one arrived. macros/keys/body_hash.sql compares the bodies.
+        -- A copy with another body was still held when this one arrived. macros/ordering/body_hash.sql compares the bodies.
         previous_accepted.position = position and previous_accepted.body_hash <> message.body_hash
         and (previous_ready_moment is null or previous_ready_moment > arrival_moment) as is_conflicting
     from entries

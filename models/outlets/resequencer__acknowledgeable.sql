@@ -27,7 +27,7 @@ final as (
         ruleset,
         sequence_id,
         message_id,
-        {{ published_number() }},
+        {{ public_sequence_number() }},
         sort_key,
         arrived_at,
         case when is_on_hold then effective_arrived_at else settled_at end as acknowledgeable_at

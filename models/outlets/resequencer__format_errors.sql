@@ -27,7 +27,7 @@ final as (
         formatted.ruleset,
         formatted.sequence_id,
         formatted.message_id,
-        {{ published_number('formatted') }},
+        {{ public_sequence_number('formatted') }},
         faults.fault.field,
         faults.fault.detail,
         formatted.batch_id

@@ -1,5 +1,5 @@
 {%- set times = {'released': 'released_at', 'bypass': 'bypassed_at', 'failure': 'failed_at', 'nohit': 'arrived_at'} -%}
-{%- set has_capacity = outlets() | rejectattr('capacity', 'none') | list | length > 0 -%}
+{%- set has_capacity = custom_outlets() | rejectattr('capacity', 'none') | list | length > 0 -%}
 {%- set is_reported = var('resequencer__deliveries', none) is not none -%}
 {%- set of_delivery = {
     'order_group': 'string', 'attempt': 'bigint', 'waiting_since': 'timestamp', 'waits_for': 'string', 'failure_stops': 'boolean',
@@ -64,7 +64,7 @@ led as (
 limited as (
 
     -- For outlets with a capacity, finds the batch that hands each message over.
-    {{ handed_over_rows(
+    {{ with_handover_batch(
         '(select * from led where capacity is not null)',
         'batch_id asc, left_at asc, sequence_id asc, release_position asc, ruleset asc, message_id asc'
     ) }}

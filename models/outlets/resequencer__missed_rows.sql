@@ -10,7 +10,7 @@ with missed as (
         manifest.file_modified_at as seen_at
     from {{ arrivals }} as missed
     inner join {{ arrivals }} as manifest on missed.intake = manifest.intake and manifest.kind = 'file'
-    where {{ is_missed_still(arrivals, 'missed') }}
+    where {{ is_still_missed(arrivals, 'missed') }}
     {% else %}
     select
         intake,

@@ -27,7 +27,7 @@ terminated as (
     where
         ends.disposition in ('closed', 'attempt')
         {% if not has_mode('max_stand_ins') -%}
-        and ends.batch_group > {{ last_batch_before('attempt.sent_us') }}
+        and ends.batch_group > {{ last_batch_before_send('attempt.sent_us') }}
         {% endif -%}
         and (
             ends.head.gate.ended.ended_by = 'exception'

@@ -72,7 +72,7 @@ placed as (
     inner join ledger as released
         on
             released.disposition = 'released'
-            and released.batch_group > {{ last_batch_before('if(attempt.attempt = 1, attempt.sent_us, -9223372036854775808)') }}
+            and released.batch_group > {{ last_batch_before_send('if(attempt.attempt = 1, attempt.sent_us, -9223372036854775808)') }}
             and left_before.order_group = released.order_group
             and left_before.intake = released.intake
             and left_before.place = released.place

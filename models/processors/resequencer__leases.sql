@@ -5,7 +5,7 @@
         full_refresh=false,
         enabled=var('resequencer__deliveries', none) is not none,
         on_schema_change='fail',
-        post_hook="{{ tidy_leases() }}",
+        post_hook="{{ clean_up_leases() }}",
         tblproperties={
             'delta.isolationLevel': 'Serializable',
             'delta.deletedFileRetentionDuration': version_retention(),

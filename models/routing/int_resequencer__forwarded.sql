@@ -36,7 +36,7 @@ acted as (
         *,
         case forwarded_by
             {% for rule in rules -%}
-            when {{ sql_text(rule.name) }} then {{ acted_message(rule) }}
+            when {{ sql_text(rule.name) }} then {{ message_after_action(rule) }}
             {% endfor -%}
         end as message
     from matched

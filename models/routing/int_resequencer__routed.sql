@@ -9,7 +9,7 @@
 {%- set all_bigints = rulesets | rejectattr('key_type', 'in', ['sequence', 'long']) | list | length == 0 -%}
 {%- set has_no_key = 'key_number is null and key_value is null' if has_mode('is_ranked') else 'key_number is null' -%}
 {%- set no_time = "concat('no timestamp: ', coalesce(left(arrived_at_text, 400), 'null'), hint, "
-    ~ lacking_besides(['arrived_at']) ~ ')' -%}
+    ~ other_missing_columns_detail(['arrived_at']) ~ ')' -%}
 {%- set wrong_key = "'not a whole number of 64 bits: '" if all_bigints and not has_composites else by_ruleset('wrong_key') ~ ", ': '" %}
 
 with records as (
@@ -122,60 +122,60 @@ judged as (
         case
             {% if has_subscriptions() -%}
             when has_invalid_parts
-                then {{ rejection('invalid_parts', 'undecodable') }}
+                then {{ rejection_struct('invalid_parts', 'undecodable') }}
             {% endif -%}
             when undecodable is not null
-                then {{ rejection('undecodable', 'undecodable') }}
+                then {{ rejection_struct('undecodable', 'undecodable') }}
             when arrived_at is null
-                then {{ rejection('no_arrival_time', no_time) }}
+                then {{ rejection_struct('no_arrival_time', no_time) }}
             {% if forwarding_rules() -%}
             when forwarding_problem is not null
-                then {{ rejection('missing_sequence_id', 'forwarding_problem') }}
+                then {{ rejection_struct('missing_sequence_id', 'forwarding_problem') }}
             {% endif -%}
             when ruleset is null
-                then {{ rejection(none, 'cast(null as string)', 'nohit') }}
+                then {{ rejection_struct(none, 'cast(null as string)', 'nohit') }}
             {% if has_outlinks -%}
             when {{ by_ruleset('outlink') }} = 'bypass'
-                then {{ rejection('preferred_outlink', 'cast(null as string)', 'bypass') }}
+                then {{ rejection_struct('preferred_outlink', 'cast(null as string)', 'bypass') }}
             when {{ by_ruleset('outlink') }} = 'nohit'
-                then {{ rejection(none, 'cast(null as string)', 'nohit') }}
+                then {{ rejection_struct(none, 'cast(null as string)', 'nohit') }}
             {% endif -%}
             when has_group and coalesce(group_key, '') = ''
-                then {{ rejection('missing_sequence_id', by_ruleset('no_group')) }}
+                then {{ rejection_struct('missing_sequence_id', by_ruleset('no_group')) }}
             {% if claims -%}
             when claim.is_claim and coalesce(claim.id, '') = ''
-                then {{ rejection('missing_key', "'the id of the claim is missing (by default it is the key)'") }}
+                then {{ rejection_struct('missing_key', "'the id of the claim is missing (by default it is the key)'") }}
             when claim.is_claim
-                then {{ rejection(none, 'cast(null as string)', 'nohit') }}
+                then {{ rejection_struct(none, 'cast(null as string)', 'nohit') }}
             {% endif -%}
             when sort_key is null
-                then {{ rejection('missing_key', by_ruleset('no_key')) }}
+                then {{ rejection_struct('missing_key', by_ruleset('no_key')) }}
             when {{ has_no_key }}
-                then {{ rejection('invalid_key', 'concat(' ~ wrong_key ~ ', left(sort_key, 200))') }}
+                then {{ rejection_struct('invalid_key', 'concat(' ~ wrong_key ~ ', left(sort_key, 200))') }}
             {% if wraps -%}
             when wrap_at is not null and key_number not between wrap_to and wrap_at - 1
-                then {{ rejection('invalid_key', "concat(sort_key, ' is not from ', wrap_to, ' to ', wrap_at - 1)") }}
+                then {{ rejection_struct('invalid_key', "concat(sort_key, ' is not from ', wrap_to, ' to ', wrap_at - 1)") }}
             {% endif -%}
             {% if links -%}
             when link is not null and linked_number is null
-                then {{ rejection('invalid_key', "concat(linked_by, ' is not a whole number of 64 bits: ', left(link, 200))") }}
+                then {{ rejection_struct('invalid_key', "concat(linked_by, ' is not a whole number of 64 bits: ', left(link, 200))") }}
             when linked_by = 'span_to' and link is null
-                then {{ rejection('invalid_key', "'span_to is missing'") }}
+                then {{ rejection_struct('invalid_key', "'span_to is missing'") }}
             {% if wraps -%}
             when linked_by = 'span_to' and wrap_at is not null and linked_number not between wrap_to and wrap_at - 1
-                then {{ rejection('invalid_key', "concat('span_to ', link, ' is not from ', wrap_to, ' to ', wrap_at - 1)") }}
+                then {{ rejection_struct('invalid_key', "concat('span_to ', link, ' is not from ', wrap_to, ' to ', wrap_at - 1)") }}
             when linked_by = 'span_to' and wrap_at is not null and 2 * pmod(linked_number - key_number, wrap_at - wrap_to) >= wrap_at - wrap_to
-                then {{ rejection('invalid_key', "concat('span_to ', link, ' is half the range or more above ', sort_key)") }}
+                then {{ rejection_struct('invalid_key', "concat('span_to ', link, ' is half the range or more above ', sort_key)") }}
             {% endif -%}
             when linked_by = 'span_to' and coalesce(try_subtract(linked_number, key_number), 9223372036854775807) = 9223372036854775807
-                then {{ rejection('invalid_key', "concat('span_to ', link, ' is too far above ', sort_key, ' to be counted in 64 bits')") }}
+                then {{ rejection_struct('invalid_key', "concat('span_to ', link, ' is too far above ', sort_key, ' to be counted in 64 bits')") }}
             when linked_by = 'span_to' and linked_number < key_number{{ ' and wrap_at is null' if wraps }}
-                then {{ rejection('invalid_key', "concat('span_to ', link, ' is below ', sort_key)") }}
+                then {{ rejection_struct('invalid_key', "concat('span_to ', link, ' is below ', sort_key)") }}
             when linked_by = 'previous' and case when is_descending then linked_number <= key_number else linked_number >= key_number end
-                then {{ rejection('invalid_key', "concat('previous ', link, ' does not come before ', sort_key)") }}
+                then {{ rejection_struct('invalid_key', "concat('previous ', link, ' does not come before ', sort_key)") }}
             {% endif -%}
-            when is_sequence and step > 1 and pmod(cast({{ as_published('key_number') }} as decimal(20, 0)) - start_number, step) <> 0
-                then {{ rejection('invalid_key', "concat(sort_key, ' is not start + a multiple of step')") }}
+            when is_sequence and step > 1 and pmod(cast({{ public_number('key_number') }} as decimal(20, 0)) - start_number, step) <> 0
+                then {{ rejection_struct('invalid_key', "concat(sort_key, ' is not start + a multiple of step')") }}
         end as rejection
     from numbered
 

@@ -11,7 +11,7 @@ with newest_states as (
 
 ),
 
-{% if time_groups() %}
+{% if time_key_groups() %}
 keyed as (
 
     -- One row per message or state that has a time key. Held messages and open states come from the newest batch only.
@@ -38,12 +38,12 @@ keyed as (
             ledger.head.last_intake as intake,
             ledger.head.last_place as place
         )) over (partition by ledger.order_group, ledger.sequence_id, ledger.epoch) as was_received,
-        {{ as_published(time_number('ledger.key_value'), 'order_groups.') }} as number,
-        {{ as_published(time_number('ledger.last_key_value'), 'order_groups.') }} as last_number
+        {{ public_number(time_number('ledger.key_value'), 'order_groups.') }} as number,
+        {{ public_number(time_number('ledger.last_key_value'), 'order_groups.') }} as last_number
     from {{ ref('resequencer__ledger') }} as ledger
     inner join ({{ order_groups_relation() }}) as order_groups on ledger.order_group = order_groups.order_group
     where
-        ledger.order_group in {{ sql_texts(time_groups()) }}
+        ledger.order_group in {{ sql_texts(time_key_groups()) }}
         and (
             ledger.disposition in ('released', 'closed')
             or (

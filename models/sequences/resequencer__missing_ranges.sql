@@ -1,6 +1,6 @@
 with ranges as (
 
-    {{ range_rows() }}
+    {{ missing_range_rows() }}
 
 ),
 

@@ -9,11 +9,11 @@ final as (
     select
         ruleset,
         sequence_id,
-        {{ as_published('next_expected') }} as next_expected,
-        {{ as_published('left_threshold') }} as highest_released,
-        {{ as_published('highest_received') }} as highest_received,
+        {{ public_number('next_expected') }} as next_expected,
+        {{ public_number('left_threshold') }} as highest_released,
+        {{ public_number('highest_received') }} as highest_received,
         pending_count + unconfirmed_count as pending_count,
-        {{ as_published('last_number') }} as last_number,
+        {{ public_number('last_number') }} as last_number,
         case
             when is_closed then 'closed'
             when size(gate.stops) > 0 then 'suspended'

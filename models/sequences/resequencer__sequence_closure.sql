@@ -11,7 +11,7 @@ final as (
         sequence_id,
         timestamp_micros(closed_us) as closed_at,
         {{ closed_by() }} as closed_by,
-        {{ as_published('last_number') }} as last_number,
+        {{ public_number('last_number') }} as last_number,
         epoch
     from newest_states
     where is_closed

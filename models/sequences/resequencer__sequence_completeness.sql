@@ -44,8 +44,8 @@ final as (
     select
         ruleset,
         sequence_id,
-        {{ as_published('lowest') }} as first_number,
-        {{ as_published('last_number') }} as last_number,
+        {{ public_number('lowest') }} as first_number,
+        {{ public_number('last_number') }} as last_number,
         received_count + unconfirmed_count as received_count,
         released_count,
         duplicate_count,

@@ -7,8 +7,8 @@
         enabled=var('resequencer__arrivals_relation', none) is none or var('resequencer__arrivals_cursor_by', none) is not none,
         pre_hook="{{ check_overwrite_mode() }}",
         post_hook=[
-            "{{ log_ingest() }}", "{{ forget_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ compile_again() }}",
-            "{{ tidy_arrivals(committed_ingest()) }}",
+            "{{ log_ingest() }}", "{{ drop_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ restore_codegen() }}",
+            "{{ clean_up_arrivals(mark_ingest_committed()) }}",
         ],
         tblproperties={
             'resequencer.format': stored_format() | string,
@@ -26,7 +26,7 @@
     Each ingest writes the manifest partition of its own number, so two concurrent ingests conflict. The last line of this query
     stops an ingest if another one has committed since its number was compiled.
 -#}
-{%- set ingest = new_ingest() -%}
+{%- set ingest = plan_ingest() -%}
 {#- For a table with a cursor per partition, each partition is treated as a file. -#}
 {%- set by_partition = settings().landing.format == 'table' -%}
 {%- set has_files = settings().landing.format not in ['table', 'kafka'] -%}
@@ -136,5 +136,5 @@ final as (
 
 select * from final
 {% if ingest.has_table -%}
-{{ unless_overtaken("select max(newest.ingest_batch) from " ~ this ~ " as newest where newest.kind = 'file'", ingest.number) }}
+{{ concurrent_write_guard("select max(newest.ingest_batch) from " ~ this ~ " as newest where newest.kind = 'file'", ingest.number) }}
 {%- endif %}

@@ -7,7 +7,7 @@
         enabled=var('resequencer__deliveries', none) is not none or var('resequencer__actions', none) is not none,
         pre_hook="{{ check_overwrite_mode() }}",
         post_hook=[
-            "{{ forget_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ compile_again() }}", "{{ tidy_inputs() }}",
+            "{{ drop_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ restore_codegen() }}", "{{ clean_up_inputs() }}",
         ],
         tblproperties={
             'delta.dataSkippingStatsColumns': 'intake',
@@ -21,7 +21,7 @@
     Ingests delivery outcomes and operator actions. As with arrivals, the same commit writes one manifest row per file. If the
     source is a table, its new rows are those that are not stored here yet.
 -#}
-{%- set ingest = new_inputs() -%}
+{%- set ingest = plan_input_ingest() -%}
 {#- The sources are named only for the lineage graph. -#}
 {%- do [source('resequencer_landing', 'deliveries'), source('resequencer_landing', 'actions')] -%}
 
@@ -51,5 +51,5 @@ final as (
 
 select * from final
 {% if ingest.has_table -%}
-{{ unless_overtaken("select max(newest.ingest_batch) from " ~ this ~ " as newest", ingest.number) }}
+{{ concurrent_write_guard("select max(newest.ingest_batch) from " ~ this ~ " as newest", ingest.number) }}
 {%- endif %}

@@ -8,7 +8,7 @@
 {%- set has_rows = owned and checked.landing.format == 'table' -%}
 {#- In these formats the fields come from record_json, not from the raw record. -#}
 {%- set has_json = checked.landing.format in ['csv', 'kafka'] -%}
-{%- set read_as = 'a row' if reads_rows() else ('json' if checked.landing.format == 'kafka' else checked.landing.format) -%}
+{%- set read_as = 'a row' if reads_table_rows() else ('json' if checked.landing.format == 'kafka' else checked.landing.format) -%}
 {%- set json = 'record_json' if has_json else 'coalesce(record_json, raw_record)' -%}
 {%- set without_python = checked.landing.format in ['json', 'csv'] and not has_python() -%}
 {%- set is_parquet = checked.landing.format == 'parquet' -%}
@@ -17,12 +17,12 @@
 {%- set arrivals = ref('resequencer__arrivals') if owned else none -%}
 {%- set fields = known_fields(arrivals) -%}
 {%- set types = column_types(fields) -%}
-{%- set risky = tried_columns() -%}
+{%- set risky = computed_columns() -%}
 {%- set is_parsed = owned and not has_text and not has_rows -%}
-{%- set names = text_names(fields) if owned and is_parquet and not risky else [] -%}
+{%- set names = parsed_field_names(fields) if owned and is_parquet and not risky else [] -%}
 {%- set has_values = names and names | unique | list == names -%}
 {%- set json = 'if(_values is null, raw_record, null)' if has_values else json -%}
-{%- set aside = records_set_aside() -%}
+{%- set aside = set_aside_records() -%}
 {#- Spark pushes no filter past the window that numbers identical rows. So the search for bad records leaves it out. -#}
 {%- set numbers_copies = has_parts and not owned and not (execute and graph.get('_resequencer_is_searching')) -%}
 {%- set aside_place = 'xxhash64(place, row_number() over (partition by intake_cursor, place order by place))' -%}
@@ -73,7 +73,7 @@ parsed as (
 
     select
         *,
-        {{ parsed_records('_json', fields) }} as records
+        {{ parse_json_record('_json', fields) }} as records
     from arrivals
 
 ),
@@ -129,7 +129,7 @@ fields as (
         _row.*,
         not _is_unreadable as _is_readable,
         true as _is_decoded
-    from (select *, {{ row_of_json('_json', fields) }} as _row from arrivals) as rows_
+    from (select *, {{ parse_table_row('_json', fields) }} as _row from arrivals) as rows_
     {% elif owned %}
     select
         _intake_cursor,
@@ -141,13 +141,13 @@ fields as (
         _file_time,
         _fault,
         _is_unreadable,
-        {% for column in canonical_columns() if text_path(column) is not none -%}
-        {{ field_text(text_path(column), fields) }} as _text_{{ column }},
+        {% for column in canonical_columns() if column_path(column) is not none -%}
+        {{ field_text(column_path(column), fields) }} as _text_{{ column }},
         {% endfor -%}
-        {% for name in spoken_fields(fields) -%}
+        {% for name in referenced_fields(fields) -%}
         {%- set own = typed_field(field_text([name], fields), fields[name]) -%}
-        {%- set is_stored = name in stored_times() and fields[name] == 'timestamp' %}
-        {{ 'coalesce(' ~ own ~ ', ' ~ stored_times()[name] ~ ')' if is_stored else own }} as {{ quoted_name(name) }},
+        {%- set is_stored = name in stored_time_fields() and fields[name] == 'timestamp' %}
+        {{ 'coalesce(' ~ own ~ ', ' ~ stored_time_fields()[name] ~ ')' if is_stored else own }} as {{ quoted_name(name) }},
         {% endfor -%}
         not _is_unreadable as _is_readable,
         record is not null as _is_decoded
@@ -159,7 +159,7 @@ fields as (
         {{ checked.arrivals_cursor }} as _intake_cursor,
         {{ cursor_as_bigint(checked.arrivals_cursor, fields) }} as _intake,
         cast(null as bigint) as _place,
-        -- Always true, which Spark cannot know (macro tried).
+        -- Always true, which Spark cannot know (macro try_expression).
         hash({{ checked.arrivals_cursor }}) >= -2147483648 as _is_readable,
         true as _is_decoded
     from arrivals
@@ -173,7 +173,7 @@ tried as (
     -- Evaluates the expressions. A Spark error gives null.
     select
         {% for column in risky -%}
-        {{ tried(guarded_maps(checked.columns[column]), types[column]) }} as _tried_{{ column }},
+        {{ try_expression(with_null_key_checks(checked.columns[column]), types[column]) }} as _tried_{{ column }},
         {% endfor -%}
         *
     from fields
@@ -197,8 +197,8 @@ mapped as (
         {% for column in canonical_columns() -%}
         {{ decoded_column(column, fields, types) }} as {{ column }},
         {% endfor -%}
-        {{ made_null('arrived_at', fields) }} as null_time,
-        {{ raised_columns(types, fields) }} as raised
+        {{ null_result_detail('arrived_at', fields) }} as null_time,
+        {{ first_expression_error_detail(types, fields) }} as raised
     {{- and_passthrough(('_passthrough' if is_parsed else passthrough_texts(fields)) ~ ' as passthrough') }}
     from {{ 'tried' if risky else 'fields' }}
 
@@ -291,7 +291,7 @@ parted as (
 
     select
         *,
-        {{ parts_from_text('parts_text') }} as given_parts
+        {{ parse_parts('parts_text') }} as given_parts
     from {{ 'placed' if numbers_copies else 'typed' }}
 
 ),
@@ -301,7 +301,7 @@ judged as (
     -- Checks the parts of the message.
     select
         *,
-        {{ parts_problem('parts_text', 'given_parts') }} as parts_problem
+        {{ invalid_parts_detail('parts_text', 'given_parts') }} as parts_problem
     from parted
 
 ),
@@ -355,7 +355,7 @@ final as (
         arrived_at_text,
         message_type,
         -- The last of duplicate keys wins, or Spark could not add a property.
-        {{ with_single_names('properties') if types.properties == 'string' else 'properties' }} as properties,
+        {{ without_duplicate_keys('properties') if types.properties == 'string' else 'properties' }} as properties,
         {% if has_parts -%}
         file_path,
         {{ typed_parts('given_parts') }} as parts,

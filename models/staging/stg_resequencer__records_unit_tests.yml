@@ -10,7 +10,7 @@ unit_tests:
       macros:
         # The fixture is not a table, so its record_schema cannot be queried.
         load_relation: null
-        records_set_aside: {}
+        set_aside_records: {}
       vars:
         resequencer__landing: {format: json, path: seeds/landing}
         resequencer__arrivals_relation: null

@@ -17,7 +17,7 @@ Schema = dict[str, Any]
 Entry = dict[str, Any]
 
 PREFIX = "resequencer__"
-TABLE = Path("macros/settings/settings_table.sql")
+TABLE = Path("macros/settings/table.sql")
 # dbt renders a variable that is a string, but not the strings inside a list or mapping.
 JINJA = r"\{[{%#]"
 BOUNDS = {"least": "minimum", "most": "maximum", "below": "exclusiveMaximum"}
@@ -52,7 +52,8 @@ STRINGS = {
 
 def _evaluate(project: Path, macro: str) -> Any:
     """Return the result of a settings macro that has no arguments and one `return`."""
-    source = (project / TABLE).with_stem(macro).read_text(encoding="utf-8")
+    texts = (file.read_text(encoding="utf-8") for file in (project / TABLE).parent.glob("*.sql"))
+    source = next(text for text in texts if f"macro {macro}(" in text)
     template = Environment(extensions=["jinja2.ext.do"], undefined=StrictUndefined).from_string(source)
     results: list[Any] = []
     # With subscriptions, canonical_columns lists every column.
@@ -92,7 +93,7 @@ class _Translator:
 
     def __init__(self, project: Path) -> None:
         self.project = project
-        self.table: dict[str, dict[str, Entry]] = _evaluate(project, TABLE.stem)
+        self.table: dict[str, dict[str, Entry]] = _evaluate(project, "settings_table")
 
     def section(self, name: str) -> Schema:
         entries = self.table[name]

@@ -20,13 +20,6 @@ macros:
       - {name: sequence_columns, type: "list[string]", description: Columns that name a sequence.}
       - {name: position_column, type: string, description: "The column with the release order."}
       - {name: number_column, type: string, description: "The column that must not decrease."}
-  - name: test_known_reason
-    description: "Data test: each reason of an outlet is in outlet_reasons."
-    docs: {show: false}
-    arguments:
-      - {name: model, type: relation, description: The outlet's view.}
-      - {name: column_name, type: string, description: The column with the reason.}
-      - {name: outlet, type: string, description: "bypass, failure or pending."}
   - name: test_no_gap_unreported
     description: >
       Data test for a table of released messages. Every missing number between two received numbers of a sequence is in the table of

@@ -1,4 +1,4 @@
-{#- Each reason of an outlet is in macros/views/outlet_reasons.sql. -#}
+{#- Each reason of an outlet is in macros/ordering/reasons.sql. -#}
 {% test known_reason(model, column_name, outlet) %}
 
 select

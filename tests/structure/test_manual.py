@@ -98,4 +98,4 @@ def test_every_make_target_exists() -> None:
 def test_every_settings_example_is_valid(call_macro, example: str) -> None:
     settings = yaml.safe_load(example)
     assert set(settings) <= set(call_macro("known_settings"))
-    assert call_macro("_checked_settings", variables=settings)["rulesets"]
+    assert call_macro("parse_settings", variables=settings)["rulesets"]

@@ -43,7 +43,7 @@ def gives(select: str, column: str) -> bool:
 def columns_of_rows(model: str) -> set[str]:
     """Return the columns of a model that a macro writes, from its YAML or from the macro."""
     if model == "resequencer__messagebox":
-        text = (ROOT / "macros/messagebox/_box_types.sql").read_text(encoding="utf-8")
+        text = (ROOT / "macros/rows/messagebox_types.sql").read_text(encoding="utf-8")
         return set(re.findall(r"'`?(\w+)`?': '", text[text.index("'messagebox': {") :]))
     found = sorted((ROOT / "models").rglob(f"{model}.yml"))
     models = yaml.safe_load(found[0].read_text(encoding="utf-8"))["models"] if found else []

@@ -85,6 +85,7 @@ def test_each_check_finds_its_faults(tmp_path: Path) -> None:
         # None of four is on a page.
         "macros neither public nor private": 3,
         "macros that end without a return": 0,
+        "private macros outside their file": 0,
         # None of the five has a test of its key; the ledger is for everybody.
         "tests of models": 6,
     }
@@ -147,25 +148,28 @@ def test_a_macro_that_returns_a_value_does_so_at_its_end(tmp_path: Path) -> None
     ]
 
 
-def test_a_macro_is_on_a_page_or_marked_as_private(tmp_path: Path) -> None:
-    entries = [
-        ("position", "{show: false}"),
-        ("rank", "{show: true}"),
-        ("hold", "{show: false}"),
-        ("_part", "{show: true}"),
-    ]
-    yaml = "macros:\n" + "".join(f"  - {{name: {name}, docs: {docs}}}\n" for name, docs in entries)
+def test_only_macros_on_a_page_have_yaml(tmp_path: Path) -> None:
     given = project(
         tmp_path,
         {
-            "macros/macros.yml": yaml,
+            "macros/macros.yml": "macros: [{name: rank}, {name: _part}]\n",
             "macros/keys/_part.sql": "{% macro _part() %}1{% endmacro %}\n",
             "docs/keys.md": "Call `rank`, or `{{ resequencer.position('r') }}`, but not _part.\n",
         },
     )
     assert given.unmarked_macros() == [
-        "keys/_part is not in the docs. If it is private, set docs: {show: false}",
-        "keys/position is private, and a page calls it",
+        "keys/_part is not in the docs. If it is internal, remove its YAML",
+        "keys/position has no YAML, but a page calls it",
+    ]
+
+
+def test_a_private_macro_is_used_only_in_its_file(tmp_path: Path) -> None:
+    files = {
+        "macros/keys/parts.sql": "{% macro parts() %}{{ _part() }}{% endmacro %}{% macro _part() %}1{% endmacro %}",
+        "models/routing/routed.sql": "select {{ parts() }}, {{ _part() }}",
+    }
+    assert project(tmp_path, files).leaked_macros() == [
+        "models/routing/routed.sql uses _part, which is private to macros/keys/parts.sql"
     ]
 
 
@@ -234,9 +238,9 @@ def test_columns_that_nothing_is_said_of_are_named(tmp_path: Path) -> None:
     given = project(
         tmp_path,
         {
-            "macros/rows/row_fields.sql": "{% macro row_fields() %}{% do return({'ledger': {'id': 'string',"
-            " 'intake': 'bigint', 'place': 'bigint'}}) %}{% endmacro %}\n",
-            "macros/storage/ledger_dispositions.sql": "{% macro ledger_dispositions() %}"
+            "macros/rows/types.sql": "{% macro row_fields() %}{% do return({'ledger': {'id': 'string',"
+            " 'intake': 'bigint', 'place': 'bigint'}}) %}{% endmacro %}\n"
+            "{% macro ledger_dispositions() %}"
             "{% do return({'kept': ['released', 'bypass'], 'carried': ['head']}) %}{% endmacro %}\n",
             "models/outlets/resequencer__released.sql": "select 1 as id\n",
             "models/described.yml": """models:
@@ -285,7 +289,7 @@ def test_a_fault_fails_the_command_and_is_named(tmp_path, capsys):
 
 def test_rows_are_given_only_fields_that_they_have() -> None:
     """The macro row_of would pass over another name, and leave the field that was meant null."""
-    rows = structure.written_out(structure.ROOT / "macros/rows/row_fields.sql")
+    rows = structure.written_out(structure.ROOT / "macros/rows/types.sql")
     unknown = [
         f"{path.name}: {given.key}"
         for folder in ("macros", "models")

@@ -61,7 +61,9 @@ class Shapes:
         # The macros cache their results in the flat graph.
         with patch.object(self.config, "cli_vars", variables), patch.object(self.manifest, "flat_graph", {}):
             macros = generate_parser_model_context(ledger, self.config, self.manifest, None)
-            used = macros["used_features"]() | {"ordered subscriptions": macros["has_ordered"]()}
+            used = macros["used_features"]() | {
+                "ordered subscriptions": macros["has_ordered_subscriptions"]()
+            }
         return {f"uses {feature}": True for feature, is_used in used.items() if is_used}
 
 

@@ -46,7 +46,7 @@ def pairs(keys: str, values: str) -> str:
     ],
 )  # fmt: skip
 def test_maps_of_an_expression(call_macro: Callable[..., Any], expression: str, expected: str) -> None:
-    assert call_macro("guarded_maps", expression=expression) == expected
+    assert call_macro("with_null_key_checks", expression=expression) == expected
 
 
 @pytest.mark.parametrize(

@@ -132,7 +132,7 @@ FORMS: list[tuple[dict[str, Any], dict[str, Any]]] = [
 def test_the_form_of_a_predicate(
     call_macro: Callable[..., Any], condition: Any, expected: list[dict[str, Any]]
 ) -> None:
-    assert call_macro("_predicates", setting="s", name="x", condition=condition) == expected
+    assert call_macro("predicates_setting", setting="s", name="x", condition=condition) == expected
 
 
 @pytest.mark.parametrize(("text", "expected"), NUMBERS.items(), ids=str)
@@ -144,7 +144,7 @@ def test_the_form_of_a_number(call_macro: Callable[..., Any], text: str, expecte
 def test_the_form_of_a_subscription(
     call_macro: Callable[..., Any], given: dict[str, Any], changed: dict[str, Any]
 ) -> None:
-    assert call_macro("_subscriptions_setting", value=[{"name": "a"} | given]) == [DEFAULTS | changed]
+    assert call_macro("subscriptions_setting", value=[{"name": "a"} | given]) == [DEFAULTS | changed]
 
 
 def wrong(field: Any, *told: str, **others: Any) -> tuple[Any, list[str]]:
@@ -261,7 +261,7 @@ WRONG: list[tuple[Any, list[str]]] = [
 @pytest.mark.parametrize(("value", "told"), WRONG, ids=lambda given: str(given)[:100])
 def test_wrong_subscriptions(call_macro: Callable[..., Any], value: Any, told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
-        call_macro("_subscriptions_setting", value=value)
+        call_macro("subscriptions_setting", value=value)
     for words in [SUBSCRIPTIONS, "Fix: ", *told]:
         assert words in str(raised.value)
 
@@ -283,7 +283,7 @@ PIPELINES: list[tuple[Any, list[str]]] = [
 @pytest.mark.parametrize(("value", "told"), PIPELINES, ids=str)
 def test_wrong_pipelines(call_macro: Callable[..., Any], value: Any, told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
-        call_macro("_pipelines_setting", value=value, has_subscriptions=True)
+        call_macro("pipelines_setting", value=value, has_subscriptions=True)
     for words in ["resequencer__pipelines", "Fix: ", *told]:
         assert words in str(raised.value)
 
@@ -294,7 +294,7 @@ def test_the_form_of_pipelines(call_macro: Callable[..., Any]) -> None:
         {"name": "b", "from": ["edi", "as2"], "promote": ["amount"], "message_type": "upper(message_type)"},
         {"name": "c", "message_type": '{{ sql_text("it\'s") }}'},
     ]
-    assert call_macro("_pipelines_setting", value=written, has_subscriptions=True) == [
+    assert call_macro("pipelines_setting", value=written, has_subscriptions=True) == [
         {"name": "a", "sources": ["ftp"], "promoted": [], "message_type": None},
         {
             "name": "b",
@@ -304,20 +304,20 @@ def test_the_form_of_pipelines(call_macro: Callable[..., Any]) -> None:
         },
         {"name": "c", "sources": None, "promoted": None, "message_type": "'it\\'s'"},
     ]
-    assert call_macro("_pipelines_setting", value=None) == []
+    assert call_macro("pipelines_setting", value=None) == []
 
 
 def test_what_is_told_of_a_publisher(call_macro: Callable[..., Any]) -> None:
-    default = call_macro("_publisher_setting", value=None)
+    default = call_macro("publisher_setting", value=None)
     given = {"user_name": "properties['user']", "publisher": None}
-    assert call_macro("_publisher_setting", value=given) == default | {"user_name": "properties['user']"}
+    assert call_macro("publisher_setting", value=given) == default | {"user_name": "properties['user']"}
     for wrong_one, words in [
         ("x", "not a mapping"),
         ({"usr_name": "x"}, "did you mean user_name?"),
         ({"user_name": 3}, "resequencer__publisher.user_name is 3"),
     ]:
         with pytest.raises(CompilationError, match="resequencer__publisher") as raised:
-            call_macro("_publisher_setting", value=wrong_one)
+            call_macro("publisher_setting", value=wrong_one)
         assert words in str(raised.value)
 
 
@@ -364,7 +364,7 @@ def test_ordered_subscriptions_are_the_rulesets(call_macro: Callable[..., Any]) 
     assert [one["name"] for one in checked["subscriptions"]] == ["b", "u", "a"]
     assert [ruleset["name"] for ruleset in checked["rulesets"]] == ["b", "a"]
     ruleset = {"name": "b", "key": "##n##", "bake_time": "10m"}
-    assert checked["rulesets"][0] == call_macro("_rulesets_setting", value=[ruleset])[0]
+    assert checked["rulesets"][0] == call_macro("rulesets_setting", value=[ruleset])[0]
     assert call_macro("subscription_definitions", {SUBSCRIPTIONS: subscriptions}) == checked["subscriptions"]
 
 
@@ -373,7 +373,7 @@ def test_without_ordered_ones_there_is_one_ruleset(
     call_macro: Callable[..., Any], subscriptions: list[dict[str, Any]]
 ) -> None:
     checked = call_macro("settings", {SUBSCRIPTIONS: subscriptions})
-    assert checked["rulesets"] == call_macro("_rulesets_setting", value=None)
+    assert checked["rulesets"] == call_macro("rulesets_setting", value=None)
     assert len(checked["subscriptions"]) == len(subscriptions)
 
 
@@ -500,7 +500,7 @@ def test_subscriptions_that_are_rows(
             return call_macro("subscription_definitions", {SUBSCRIPTIONS: setting})
 
     expected = call_macro(
-        "_subscriptions_setting", value=sorted(map(as_written, ROWS), key=lambda row: str(row["name"]))
+        "subscriptions_setting", value=sorted(map(as_written, ROWS), key=lambda row: str(row["name"]))
     )
     lines = tmp_path / "subscriptions.json"
     lines.write_text("".join(json.dumps(row) + "\n" for row in ROWS))

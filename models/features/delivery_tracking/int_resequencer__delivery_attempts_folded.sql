@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
-    Replays the attempts and outcomes of each sent message (macro course). All readers share one copy of the result, as in
+    Replays the attempts and outcomes of each sent message (macro delivery_fold). All readers share one copy of the result, as in
     verdicts_with_gaps.
 -#}
 -- computed once
@@ -19,7 +19,7 @@ started as (
         *,
         case
             when kind = 'carried' then course
-            when is_sent and is_reported then {{ course_of_new('release_position', 'sent') }}
+            when is_sent and is_reported then {{ first_delivery_state('release_position', 'sent') }}
         end as start,
         coalesce(course.ended, ended.moment) as ended_at,
         case
@@ -42,8 +42,8 @@ followed as (
     -- Replays the outcomes and actions of each message up to the clock.
     select
         * except (course, asked),
-        case when start is not null then {{ course('start', 'reports', 'asked', 'number', 'ended_at', 'by_the_clock') }} end as course,
-        {{ heard_by_the_clock() }} as said
+        case when start is not null then {{ delivery_fold('start', 'reports', 'asked', 'number', 'ended_at', 'by_the_clock') }} end as course,
+        {{ activity_fold() }} as said
     from started
 
 ),
@@ -118,7 +118,7 @@ stopped as (
 final as (
 
     -- A large batch needs another count than in verdicts_with_gaps. Otherwise Spark drops that shuffle, and repeats the steps before it.
-    select /*+ repartition({{ (partitions_of_batch() | int + 1) // 2 }}, sequence_hash) */ * from stopped
+    select /*+ repartition({{ (batch_partition_count() | int + 1) // 2 }}, sequence_hash) */ * from stopped
     where uuid() is not null
 
 )

@@ -16,7 +16,7 @@ models:
       - name: passes_or_waits
         description: Whether it is a queued message.
       - name: course
-        description: The attempts and the new delivery state of the message (macro course). Null if it has not been sent.
+        description: The attempts and the new delivery state of the message (macro delivery_fold). Null if it has not been sent.
       - name: is_finished
         description: Whether later outcomes no longer affect the message.
       - name: is_followed

@@ -81,7 +81,7 @@ final as (
                 when not is_aside then cast(struct(
                     moment,
                     coalesce(record.outcome, record.action),
-                    case when kind = 'delivery' then {{ fingerprint_of('record') }} end,
+                    case when kind = 'delivery' then {{ report_fingerprint('record') }} end,
                     {{ as_integer('record.from_number') }},
                     coalesce({{ as_integer('record.to_number') }}, {{ as_integer('record.from_number') }}),
                     at_us,

@@ -149,7 +149,7 @@ of_actions as (
                 when array_contains(effects, report.moment) then null
                 when began_at < report.moment then case
                     -- Actions that the settings of the order group rule out.
-                    {{ turned_away() }}
+                    {{ unsupported_action_detail() }}
                     when report.what in ('terminate', 'close') then 'the sequence has ended'
                     when report.what = 'reset' then 'no sequence of this ruleset begins at such a number'
                     else concat('there is nothing to ', report.what)

@@ -110,7 +110,7 @@ final as (
         {% endif -%}
         case
             when not coalesce(beside.entry.kind in ('message', 'fill') and beside.entry.is_queued, false) then null
-            when beside.entry.release_us <=> beside.entry.release_moment.us then {{ after_reports('beside.entry.release_moment') }}
+            when beside.entry.release_us <=> beside.entry.release_moment.us then {{ moment_after_reports('beside.entry.release_moment') }}
             when beside.entry.release_us is not null then {{ moment_of_timer('beside.entry.release_us') }}
         end as passes_at,
         coalesce(order_groups.delivers, false) as delivers,

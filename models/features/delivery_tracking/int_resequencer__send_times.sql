@@ -11,7 +11,7 @@
 {%- set unused_actions -%}
 filter(actions, report -> report.what <> 'resume' or not exists(holds, hold -> array_contains(hold.acted, report.moment)))
 {%- endset %}
-{%- set settled_at %}coalesce(after.course.settled_at, {{ never() }}){% endset %}
+{%- set settled_at %}coalesce(after.course.settled_at, {{ last_moment() }}){% endset %}
 with settling as (
 
     select * from {{ ref('int_resequencer__settle_times') }}
@@ -63,12 +63,12 @@ followed as (
                 transform(
                     array(coalesce(
                         message.course,
-                        {{ course_of_new(
+                        {{ first_delivery_state(
                             'message.release_position',
-                            sent_between('holds', 'message.floor', 'message.release_position', 'message.ends_before')
+                            send_moment('holds', 'message.floor', 'message.release_position', 'message.ends_before')
                         ) }}
                     )),
-                    start -> struct(start.ended, {{ course(
+                    start -> struct(start.ended, {{ delivery_fold(
                         'start', 'message.reports', unused_actions, 'message.number', 'start.ended', 'by_the_clock'
                     ) }} as course)
                 ),
@@ -80,7 +80,7 @@ followed as (
                         when message.course.is_failed then {{ moment_of_timer('-9223372036854775808') }}
                         else after.course.failed_at
                     end,
-                    least({{ after_reports(settled_at) }}, after.ended),
+                    least({{ moment_after_reports(settled_at) }}, after.ended),
                     least({{ settled_at }}, after.ended),
                     after.course.final_at,
                     after.course.acted
@@ -108,7 +108,7 @@ final as (
         *,
         case
             when ready_moment is null then null
-            when size(holds) > 0 then {{ sent_between('holds', 'floor', 'release_position', 'ends_before') }}
+            when size(holds) > 0 then {{ send_moment('holds', 'floor', 'release_position', 'ends_before') }}
             else floor
         end as sent
     from held_up

@@ -45,7 +45,7 @@ timed as (
         max(
             case
                 when sent.ready_moment is null or sent.is_holding then null
-                when sent.settled_at = {{ never() }} then sent.settled_at
+                when sent.settled_at = {{ last_moment() }} then sent.settled_at
                 else greatest(sent.sent, sent.settled_at)
             end
         ) over whole_epoch as settled_up_to,
@@ -77,7 +77,7 @@ completing as (
                             then greatest(settled_up_to, array_max(filter(holds, hold -> hold.epoch = timed.epoch).settled_at))
                     end
                 ),
-                {{ never() }}
+                {{ last_moment() }}
             )
         end as completed_at,
     {% if feature_in_use('epochs') %}
@@ -101,7 +101,7 @@ ending as (
                 when
                     delivers and before.completed_at is null
                     and (size(endings) > 0 or size(holds) > 0 or size(silences) > 0 or failure is not null or ends_at <= by_the_clock)
-                    then {{ first_end('completing.epoch') }}
+                    then {{ first_epoch_end('completing.epoch') }}
             end
         ) as ended
     from completing

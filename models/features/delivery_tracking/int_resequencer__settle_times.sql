@@ -87,7 +87,7 @@ settling as (
         * except (delivered_at, failures),
         case
             when ready_moment is null or is_holding then null
-            when given_up_at is null and delivered_at is null then {{ never() }}
+            when given_up_at is null and delivered_at is null then {{ last_moment() }}
             else greatest(ready_moment, least(delivered_at, given_up_at))
         end as settled_at
     from reported
@@ -99,7 +99,7 @@ preceded as (
     -- before: until when the earlier messages with the same ends_before block it.
     select
         *,
-        max(case when settled_at is not null then struct(ends_before, {{ after_reports('settled_at') }} as settled_at) end)
+        max(case when settled_at is not null then struct(ends_before, {{ moment_after_reports('settled_at') }} as settled_at) end)
             over before_this as before,
         row_number() over (partition by sequence_hash order by epoch, release_position) = 1 as is_first_row
     from settling

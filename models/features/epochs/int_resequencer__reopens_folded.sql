@@ -49,7 +49,7 @@ final as (
                 (state, phase) -> case
                     when phase = 'silence' then {% call updated('state', fields) %}
                         state.has_ended or coalesce(
-                            event.arrival_moment.us >= least({{ expires_us('state.last_us') }}, state.first_us + rules.partial_us), false
+                            event.arrival_moment.us >= least({{ epoch_expiry_us('state.last_us') }}, state.first_us + rules.partial_us), false
                         ) as has_ended,
                         case
                             when event.action <> 'fill' then greatest(state.last_us, event.arrival_moment.us)

@@ -21,7 +21,7 @@ heard as (
     -- A message behind a gap suspends its sequence from suspended_us to resumed_us, at most until another epoch opens.
     select
         *,
-        {{ heard_by_the_clock() }} as said,
+        {{ activity_fold() }} as said,
         case
             when
                 kind = 'message' and (entry.is_accepted or entry.extras.removed_at is not null)

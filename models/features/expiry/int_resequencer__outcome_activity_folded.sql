@@ -2,7 +2,7 @@
 
 {#-
     Folds each message's reports to find those that count as activity (expire_after). int_resequencer__idle_periods applies the
-    same rule (macro heard_next), but it runs after epochs are assigned.
+    same rule (macro activity_fold_step), but it runs after epochs are assigned.
 -#}
 {%- set fields = ['attempts', 'is_failing', 'is_over', 'is_again', 'events'] %}
 {%- set settled %}array_append(state.events, struct(report.moment as moment, 'settled' as action)) as events{% endset %}
@@ -33,7 +33,7 @@ heard as (
                 coalesce(heard.is_over, false) as is_over, coalesce(heard.is_again, false) as is_again,
                 cast(array() as array<struct<moment: {{ row_type('moment') }}, action: string>>) as events
             ),
-            (state, report) -> {{ heard_next(fields, skipped=settled, settled=settled, failed=failing) }}
+            (state, report) -> {{ activity_fold_step(fields, skipped=settled, settled=settled, failed=failing) }}
         ).events as events
     from followed
 

@@ -42,7 +42,7 @@ outcomes as (
         addressed.message_place as place,
         max(addressed.message_number) as number,
         collect_list(
-            struct(addressed.moment, addressed.record.outcome as what, {{ fingerprint_of('addressed.record') }} as fingerprint)
+            struct(addressed.moment, addressed.record.outcome as what, {{ report_fingerprint('addressed.record') }} as fingerprint)
         ) as reports
     from addressed
     where addressed.kind = 'delivery' and addressed.message_intake is not null

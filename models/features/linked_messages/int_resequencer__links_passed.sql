@@ -74,7 +74,7 @@ bridges as (
         case
             when piece_end <= threshold then {{ moment_of_timer('-9223372036854775808') }}
             when is_inside and copy_reason is null then arrival_moment
-            else {{ never() }}
+            else {{ last_moment() }}
         end as bridges_at,
         case when is_inside and copy_reason is null then if(follows_at_once, arrival_moment, deadline_moment) end as forces_at
     from pieces
@@ -88,7 +88,7 @@ bridged as (
         * except (bridges_at, forces_at),
         least(min(bridges_at) over this_piece, min(forces_at) over this_and_higher) as bridged_at,
         least(
-            min(if(is_within_last, bridges_at, {{ never() }})) over this_piece,
+            min(if(is_within_last, bridges_at, {{ last_moment() }})) over this_piece,
             min(case when is_within_last then forces_at end) over this_and_higher
         ) as bridged_within_last_at
     from bridges
@@ -123,7 +123,7 @@ final as (
         sequence_hash, epoch, arrival_moment, first, position, needs, copy_reason, threshold, threshold_us, forgotten_to,
         is_new, is_within_last,
         last.known_at as last_known_at,
-        nullif(passed_at, {{ never() }}) as passed_at
+        nullif(passed_at, {{ last_moment() }}) as passed_at
     from passed
     where is_message
 

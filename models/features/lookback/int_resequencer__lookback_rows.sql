@@ -17,7 +17,7 @@ with routed as (
 overlooked as (
 
     -- The rows that this batch finds: those with more copies than before.
-    select * from {{ overlooked_rows(batch, 'routed') }}
+    select * from {{ late_rows(batch, 'routed') }}
 
 ),
 
@@ -27,7 +27,7 @@ recorded as (
     select
         *,
         row_number() over (partition by intake, fingerprint order by number asc) as copy
-    from {{ recorded_finds(batch) }} as finds
+    from {{ recorded_late_rows(batch) }} as finds
 
 ),
 
@@ -52,7 +52,7 @@ there as (
             md5(routed.raw_record) as fingerprint
         from routed
         left semi join positions on routed.intake = positions.intake
-        where {{ found_at(batch) }}
+        where {{ late_rows_filter(batch) }}
     ) as fingerprinted
 
 ),

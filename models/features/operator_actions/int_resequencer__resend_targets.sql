@@ -50,7 +50,7 @@ known as (
         max(ledger.release_position) as release_position,
         max(coalesce(ledger.attempt.attempt, 1)) as attempts,
         max(coalesce(ledger.disposition = 'dead_letter', false)) as is_dead,
-        collect_set(case when ledger.disposition = 'attempt' then {{ fingerprint_of('ledger.attempt.input') }} end) as counted,
+        collect_set(case when ledger.disposition = 'attempt' then {{ report_fingerprint('ledger.attempt.input') }} end) as counted,
         max(
             coalesce(ledger.disposition in ('flight', 'course') and ledger.batch_group = (select batch.previous from batch), false)
         ) as is_carried

@@ -18,19 +18,19 @@ actions as (
     -- One row per action. With expire_after, also one row per sequence with its outcomes and other activity.
     select
         sequence_hash,
-        array({{ event('arrival_moment', 'action', position_of('begins_at')) }}) as events,
+        array({{ restart_event('arrival_moment', 'action', position_of('begins_at')) }}) as events,
         cast(null as array<string>) as failing
     from ends_and_resets
     union all
     select
         sequence_hash,
-        array({{ event('arrival_moment', "'drop'", 'from_position', to_position='to_position') }}) as events,
+        array({{ restart_event('arrival_moment', "'drop'", 'from_position', to_position='to_position') }}) as events,
         null as failing
     from drops
     union all
     select
         sequence_hash,
-        transform(events, one -> {{ event('one.arrival_moment', 'one.action', 'null', of_message='one.subject') }}) as events,
+        transform(events, one -> {{ restart_event('one.arrival_moment', 'one.action', 'null', of_message='one.subject') }}) as events,
         failing
     from {{ ref_or_empty('int_resequencer__activity_events') }}
 

@@ -32,7 +32,7 @@ entries as (
             else 0
         end as width,
         case
-            when order_groups.linked_by = 'previous' then {{ as_published('entries.message.linked_number', 'order_groups.') }}
+            when order_groups.linked_by = 'previous' then {{ public_number('entries.message.linked_number', 'order_groups.') }}
         end as previous,
         max(case when entries.is_orderable and entries.rejected_as is null then entries.epoch end)
             over (partition by entries.sequence_hash, entries.sequence_id) as newest_epoch,
@@ -58,14 +58,14 @@ gathered as (
         -- With `previous` a total is ignored, because it counts messages and the keys are not consecutive.
         collect_list(
             case
-                when kind in ('message', 'fill') and epoch is null then {{ event(
+                when kind in ('message', 'fill') and epoch is null then {{ restart_event(
                     'arrival_moment', 'kind', 'position', 'deadline_us', 'message.is_last', total, 'body_hash',
                     width='width', previous='previous', judged_as=judged_as
                 ) }}
             end
         ) as events,
         collect_list(
-            case when kind in ('message', 'fill') and epoch = newest_epoch then {{ as_held('', 'position', 'arrival_moment.us') }} end
+            case when kind in ('message', 'fill') and epoch = newest_epoch then {{ held_entry('', 'position', 'arrival_moment.us') }} end
         ) as held,
         collect_list(case when kind = 'range' and epoch = newest_epoch then struct(skipped.range_start, skipped.range_end) end) as missing,
         max(
@@ -87,7 +87,7 @@ numbered as (
         gathered.* except (events),
         concat(
             gathered.events, coalesce(acting.events, array()),
-            array({{ event('batch.by_the_clock', "'clock'", 'null') }})
+            array({{ restart_event('batch.by_the_clock', "'clock'", 'null') }})
         ) as events,
         coalesce(acting.failing, array()) as failing
     from gathered

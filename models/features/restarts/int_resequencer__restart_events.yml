@@ -44,7 +44,7 @@ unit_tests:
       - input: ref('int_resequencer__restart_action_events')
         format: sql
         rows: |
-          select xxhash64('acted') as sequence_hash, cast(null as array<string>) as failing, array({% raw %}{{ event("named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L)", "'reset'", '7L') }}{% endraw %}) as events
+          select xxhash64('acted') as sequence_hash, cast(null as array<string>) as failing, array({% raw %}{{ restart_event("named_struct('us', 6L, 'ingest', 1L, 'arrived_us', 6L, 'intake', 1L, 'place', 6L)", "'reset'", '7L') }}{% endraw %}) as events
       - input: ref('int_resequencer__epochs_cleared')
         format: sql
         rows: |

@@ -69,7 +69,7 @@
 {%- set compared_with %}coalesce(state.reference, state.begins_at){% endset %}
 {%- set subject_numbered -%}
     case
-        when state.subject.action = 'message' then {{ extended_number('state.subject.position', compared_with) }}
+        when state.subject.action = 'message' then {{ unwrapped_number('state.subject.position', compared_with) }}
         else state.subject.position
     end as number
 {%- endset %}
@@ -77,7 +77,7 @@
 {#- Phase measure. A message opens no epoch if it is above the last number that it announces, or if it announces two. -#}
 {%- set span_end %}state.subject.number + state.subject.width{% endset %}
 {%- set last_by_total %}try_add(state.begins_at, state.subject.total - 1){% endset %}
-{%- set is_too_far = is_beyond('state.subject.number', compared_with, 'rules.max_gap') %}
+{%- set is_too_far = is_too_far_ahead('state.subject.number', compared_with, 'rules.max_gap') %}
 {%- set wrap_size %}(rules.wrap_at - rules.wrap_to){% endset %}
 {%- set restart_kind %}case when state.threshold >= state.last_position then 'behind' else 'restart' end{% endset %}
 {%- set may_restart -%}
@@ -123,8 +123,8 @@
             and case
                 when rules.wrap_at is null
                     then
-                        {{ is_beyond('state.subject.number', compared_with, 'rules.forward') }}
-                        or {{ is_beyond(compared_with, 'state.subject.number', 'rules.backward') }}
+                        {{ is_too_far_ahead('state.subject.number', compared_with, 'rules.forward') }}
+                        or {{ is_too_far_ahead(compared_with, 'state.subject.number', 'rules.backward') }}
                 else coalesce(
                     pmod(state.subject.position - {{ compared_with }}, {{ wrap_size }}) > rules.forward
                     and {{ wrap_size }} - pmod(state.subject.position - {{ compared_with }}, {{ wrap_size }}) > rules.backward,
@@ -146,12 +146,12 @@
                 )
             )
             then null
-        else transform(array({{ extended_number('state.subject.position', 'rules.start_position') }}), number -> case
+        else transform(array({{ unwrapped_number('state.subject.position', 'rules.start_position') }}), number -> case
             when
                 number + state.subject.width < rules.start_position
                 or number + state.subject.width > try_add(rules.start_position, state.subject.total - 1)
                 or (state.subject.is_last and number + state.subject.width <> try_add(rules.start_position, state.subject.total - 1))
-                or {{ is_beyond('number', 'rules.start_position', 'rules.max_gap') }}
+                or {{ is_too_far_ahead('number', 'rules.start_position', 'rules.max_gap') }}
                 then null
             else 'reopen'
         end)[0]
@@ -236,7 +236,7 @@ folded as (
                         case when state.candidate is not null then least(
                             state.candidate.arrival_moment.us + rules.within_us,
                             {{ completes_us }},
-                            case when {{ may_expire }} then {{ expires_us(active_us) }} end
+                            case when {{ may_expire }} then {{ epoch_expiry_us(active_us) }} end
                         ) end as stops_us
                     {% endcall %}
                     when state.subject is null then state
@@ -272,7 +272,7 @@ folded as (
                                 when state.threshold >= state.last_position
                                     then least(case when phase = 'expire' then {{ completes_us }} end, state.subject.stands_at.us)
                             end,
-                            case when {{ is_idle }} and {{ may_expire }} then {{ expires_us('state.last_us') }} end
+                            case when {{ is_idle }} and {{ may_expire }} then {{ epoch_expiry_us('state.last_us') }} end
                         )) as ended_us
                     {% endcall %}
                     when phase = 'number' then {% call updated('state', fields) %}
@@ -363,7 +363,7 @@ folded as (
                                     )
                                     then array_append(
                                         state.held,
-                                        {{ as_held('state.subject.', 'state.subject.number', 'state.subject.stands_at.us') }}
+                                        {{ held_entry('state.subject.', 'state.subject.number', 'state.subject.stands_at.us') }}
                                     )
                                 else state.held
                             end,

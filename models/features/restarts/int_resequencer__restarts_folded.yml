@@ -51,7 +51,7 @@ unit_tests:
                   'linked_by', case name when 'spans' then 'span_to' when 'names' then 'previous' end
               ) as rules,
               -- An event is: action, when, position, and then last, other (another body), or after which number it comes.
-              transform(events, one -> {% raw %}{{ event(
+              transform(events, one -> {% raw %}{{ restart_event(
                   "named_struct('us', cast(split_part(one, ' ', 2) as bigint), 'ingest', 1L, 'arrived_us', cast(split_part(one, ' ', 2) as bigint), 'intake', 1L, 'place', 10 * cast(split_part(one, ' ', 2) as bigint))",
                   "split_part(one, ' ', 1)", "cast(split_part(one, ' ', 3) as bigint)", 'null', "one like '% last%'", 'null', "case when one like '% other%' then 2 else 1 end",
                   to_position='5', width="case when name = 'spans' then 2 else 0 end", previous="try_cast(split_part(one, ' after ', 2) as bigint)", of_message="'m'"

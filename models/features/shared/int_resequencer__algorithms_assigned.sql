@@ -19,7 +19,7 @@ final as (
     -- Sessions have no last number. A total counts messages, so it is ignored for keys that are not consecutive (previous).
     select
         entries.* except (heeds_last_flag, heeds_total),
-        case when entries.is_orderable then order_groups.algorithm else '{{ algorithms()[0] }}' end as algorithm,
+        case when entries.is_orderable then order_groups.algorithm else '{{ used_algorithms()[0] }}' end as algorithm,
         order_groups.algorithm is distinct from 'sessions' as heeds_last_flag,
         order_groups.algorithm is distinct from 'sessions' and order_groups.linked_by is distinct from 'previous' as heeds_total,
         case

@@ -9,7 +9,7 @@
 -- depends_on: {{ ref('int_resequencer__current_batch') }}
 {%- set inputs = ref('resequencer__inputs') if has_inputs() else none %}
 {%- set batch = current_batch() %}
-{%- set intakes = intakes_of(batch, 'inputs', 'inputs') %}
+{%- set intakes = loading_run_columns(batch, 'inputs', 'inputs') %}
 {%- set only = settings().rulesets[0].name if settings().rulesets | length == 1 else none %}
 with carried as (
 
@@ -46,7 +46,7 @@ taken_in as (
     where
         inputs.kind in ('delivery', 'action', 'unreadable')
         and inputs.intake <= {{ batch.inputs_to }}
-        and ({{ is_request('inputs.record.message_id') }}) is distinct from true and {{ is_for_ledger('inputs') }}
+        and ({{ is_resend_request_id('inputs.record.message_id') }}) is distinct from true and {{ is_for_ledger('inputs') }}
         and (inputs.intake > {{ intakes.decided_to }} or inputs.kind = 'action')
 
 ),

@@ -26,7 +26,7 @@ with contiguous as (
 
 unioned as (
 
-    {% for algorithm in algorithms() -%}
+    {% for algorithm in used_algorithms() -%}
     select {{ columns }} from {{ steps[algorithm] }}
     {{ 'union all' if not loop.last }}
     {% endfor %}

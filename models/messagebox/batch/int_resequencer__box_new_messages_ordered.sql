@@ -15,7 +15,7 @@ final as (
         message_id,
         arrived_us,
         promoted,
-        {{ place_of_event('arrived_us', 3, 'intake', 'place') }} as at
+        {{ event_position('arrived_us', 3, 'intake', 'place') }} as at
     from landed
 
 )

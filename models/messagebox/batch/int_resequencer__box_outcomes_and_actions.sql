@@ -42,7 +42,7 @@ landed as (
     where
         inputs.kind in ('delivery', 'action', 'unreadable')
         and inputs.intake <= {{ run.inputs_to }}
-        and ({{ is_request('inputs.record.message_id') }}) is distinct from true and not {{ is_for_ledger('inputs') }}
+        and ({{ is_resend_request_id('inputs.record.message_id') }}) is distinct from true and not {{ is_for_ledger('inputs') }}
         {% if run.inputs_from is not none -%}
         and (
             inputs.intake > {{ run.inputs_from }} or inputs.kind = 'action'
@@ -61,7 +61,7 @@ judged as (
 
     select
         *,
-        {{ box_input_fault() }} as fault,
+        {{ messagebox_input_fault() }} as fault,
         row_number() over by_identity as copy,
         first_value(to_json(record)) over by_identity <> to_json(record) as is_another
     from (
@@ -89,7 +89,7 @@ placed as (
         raw_record,
         intake,
         place,
-        {{ place_of_event('coalesce(stated_us, clock_before, -9223372036854775808)', "case kind when 'delivery' then 1 else 2 end", 'intake', 'place') }} as at,
+        {{ event_position('coalesce(stated_us, clock_before, -9223372036854775808)', "case kind when 'delivery' then 1 else 2 end", 'intake', 'place') }} as at,
         case
             when kind = 'action' and copy > 1 and identity is not null
                 then named_struct('reason', 'repeated_action_id', 'detail', 'another action has this id')

@@ -52,7 +52,7 @@ arrived as (
 
     select
         *,
-        -- Always true, which Spark cannot know (macro tried).
+        -- Always true, which Spark cannot know (macro try_expression).
         hash(intake) >= -2147483648 as _is_readable,
         {{ message_pipeline() }} as pipeline
     from publishable
@@ -74,9 +74,9 @@ received as (
     -- Adds the pipeline's results and the publisher.
     select
         *,
-        {{ body_type() }} as type_of_body,
+        {{ pipeline_message_type() }} as type_of_body,
         {% for column, expression in settings().publisher.items() -%}
-        {{ tried_expression(expression) }} as _{{ column }},
+        {{ try_message_expression(expression) }} as _{{ column }},
         {% endfor -%}
         {{ routable_properties() }} as routable_properties
     from with_body
@@ -106,7 +106,7 @@ final as (
             routable_properties,
             map_filter(
                 map(
-                    {%- for name, value in system_properties_of_messages().items() %}
+                    {%- for name, value in always_promoted_properties().items() %}
                     {{ sql_text(name) }}, {{ value }}{{ ',' if not loop.last }}
                     {%- endfor %}
                 ),

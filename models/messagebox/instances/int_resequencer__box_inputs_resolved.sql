@@ -31,7 +31,7 @@ outcomes as (
         {% endif -%}
         coalesce(concat('u', reported.record.message_uid), concat('i', reported.record.message_id)) as message
     from {{ ref('int_resequencer__box_reports') }} as reported
-    inner join wave on {{ within_wave('reported.at') }}
+    inner join wave on {{ is_in_messagebox_batch('reported.at') }}
     {% if replays_outcomes() -%}
     left join {{ messagebox_relation() }} as judged
         on judged.disposition = 'rejected' and reported.intake = judged.intake and reported.place = judged.place

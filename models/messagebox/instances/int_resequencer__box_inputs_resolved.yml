@@ -35,4 +35,4 @@ models:
       - name: problem
         description: >
           unknown_subscription, not_applicable, missing_field, unknown_message, ambiguous_message or no_attempt. Null if none has been found
-          so far. The fold checks the rest (macro life_after).
+          so far. The fold checks the rest (macro next_instance_state).

@@ -12,7 +12,7 @@ reported as (
 
     select reported.*
     from {{ ref('int_resequencer__box_outcomes_and_actions') }} as reported
-    inner join wave on {{ within_wave('reported.at') }}
+    inner join wave on {{ is_in_messagebox_batch('reported.at') }}
     where
         reported.fault is null
         and reported.action in (
@@ -56,7 +56,7 @@ final as (
             when
                 reported.record.`values` is not null
                 and not coalesce(exists(definitions.correlate, name -> reported.record.`values`[name] is null), false)
-                then {{ correlation_of('coalesce(definitions.correlate, map_keys(reported.record.`values`))', 'reported.record.`values`') }}
+                then {{ correlation_key('coalesce(definitions.correlate, map_keys(reported.record.`values`))', 'reported.record.`values`') }}
         end as correlation,
         case
             when reported.action = 'subscribe' and definitions.subscription is null then 'unknown_subscription'

@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
-    Runs the instance state machine (macro life_after) for convoys, instances that wait for values, and all other instances that have an
+    Runs the instance state machine (macro next_instance_state) for convoys, instances that wait for values, and all other instances that have an
     event. One row per component, and more for a long one.
 
     Each step of the machine reads all open references. Most events of a convoy need no step, because they change nothing for other
@@ -133,15 +133,15 @@ gathered as (
 
 begun as (
 
-    {{ with_carried_life('gathered', 'carried') }}
+    {{ with_previous_instance_state('gathered', 'carried') }}
 
 ),
 
 {% set followed = with_large_value(
-    'stepped', with_value('event', 'turn.event', life_after()), life_with_followers('stepped', 'turn.event', 'turn.followers')
+    'stepped', with_value('event', 'turn.event', next_instance_state()), state_after_followers('stepped', 'turn.event', 'turn.followers')
 ) -%}
-{%- set delivered = with_large_value('followed', followed, life_with_deliveries('followed', 'turn.deliveries')) -%}
-{%- set progressed = with_large_value('delivered', delivered, life_with_progress('delivered', 'turn.progress')) -%}
+{%- set delivered = with_large_value('followed', followed, state_after_deliveries('followed', 'turn.deliveries')) -%}
+{%- set progressed = with_large_value('delivered', delivered, state_after_progress('delivered', 'turn.progress')) -%}
 
 final as (
 
@@ -156,7 +156,7 @@ final as (
                 (state, turn) -> {{ progressed }}
             {% endcall %},
             (whole, unused) -> whole,
-            whole -> {{ life_in_rows('whole') }}
+            whole -> {{ instance_state_rows('whole') }}
         )) as life
     from begun
     -- noqa: enable=LT02

@@ -3,7 +3,7 @@ version: 2
 models:
   - name: int_resequencer__box_instances_folded
     description: >
-      Runs the instance state machine (macro life_after) for convoys, instances that wait for values, and all other instances that have an
+      Runs the instance state machine (macro next_instance_state) for convoys, instances that wait for values, and all other instances that have an
       event. One row per component with an event, and one more for each further 1,000 references or answers.
       Components that start with an unrouted message are in
       int_resequencer__box_unrouted_instances_folded.

@@ -50,7 +50,7 @@ gathered as (
 
 begun as (
 
-    {{ with_carried_life('gathered', 'carried') }}
+    {{ with_previous_instance_state('gathered', 'carried') }}
 
 ),
 
@@ -58,7 +58,7 @@ final as (
 
     select
         component,
-        aggregate(events, before, (state, event) -> {{ life_after() }}) as life
+        aggregate(events, before, (state, event) -> {{ next_instance_state() }}) as life
     from begun
 
 )

@@ -5,7 +5,7 @@
     lookup per signature. The remaining predicates are evaluated only for those candidates.
     The predicate index is referenced directly by each reader, so that it is computed once.
 -#}
-{%- set found = signatures() %}
+{%- set found = index_signatures() %}
 {%- set in_use = filters_in_use() %}
 -- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
@@ -81,7 +81,7 @@ looked_up as (
     -- Broadcast the definitions, which fit in memory, so that messages are not shuffled.
     select{% if found %} /*+ broadcast({% for one in found %}lookup_{{ loop.index }}{{ ', ' if not loop.last }}{% endfor %}) */{% endif %}
         tries.*,
-        case when tries.is_now then {{ numbers_of('tries.promoted', 'for_every_message.numbered') }} end as numbers,
+        case when tries.is_now then {{ numeric_properties('tries.promoted', 'for_every_message.numbered') }} end as numbers,
         case when tries.is_now then flatten(array_compact(array(
             for_every_message.candidates
             {%- for one in found %},
@@ -133,7 +133,7 @@ correlated as (
             case
                 when size(m.correlate) = 0 then '{}'
                 when {{ lacks_correlation('m.correlate', 'promoted') }} then null
-                else concat(case when m.mode = 'line' then 'line ' else '' end, {{ correlation_of('m.correlate', 'promoted') }})
+                else concat(case when m.mode = 'line' then 'line ' else '' end, {{ correlation_key('m.correlate', 'promoted') }})
             end as correlation
         )) as matches
     from matching

@@ -31,7 +31,7 @@ unit_tests:
       enabled: "{{ var('resequencer__subscriptions', none) is not none }}"
     overrides:
       macros:
-        signatures: []
+        index_signatures: []
         filters_in_use: []
         comparable_types: [text, number, boolean, time]
     given:
@@ -159,7 +159,7 @@ unit_tests:
       enabled: "{{ var('resequencer__subscriptions', none) is not none }}"
     overrides:
       macros:
-        signatures:
+        index_signatures:
           - {text: t, parts: [{property: t, type: text}]}
           - {text: r, parts: [{property: r, type: text}]}
           - {text: v, parts: [{property: v, type: number}]}

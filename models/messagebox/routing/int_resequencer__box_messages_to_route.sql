@@ -48,7 +48,7 @@ published as (
         history.message_id,
         history.arrived_us,
         history.promoted,
-        {{ place_of_event('history.arrived_us', 3, 'history.intake', 'history.place', 'history.clock_before', 'history.run') }} as published_at
+        {{ event_position('history.arrived_us', 3, 'history.intake', 'history.place', 'history.clock_before', 'history.run') }} as published_at
     from {{ ref('int_resequencer__box_message_history') }} as history
     inner join asking on (asking.record.message_uid is null or history.message_uid = asking.record.message_uid)
 

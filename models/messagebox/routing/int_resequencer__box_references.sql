@@ -78,7 +78,7 @@ final as (
             'suspended_us': 'case when is_stopped then at.us end',
             'settled_us': 'case when not is_stopped and not is_acknowledged then at.us end',
             'is_acknowledged': 'is_acknowledged', 'is_new': 'true', 'routed_with': 'match_count',
-            'entered_as': "case when mode = 'ordered' and not is_stopped then " ~ entered_as('at') ~ ' end',
+            'entered_as': "case when mode = 'ordered' and not is_stopped then " ~ queue_entry_order('at') ~ ' end',
         }) }} as reference
     from routed
     union all

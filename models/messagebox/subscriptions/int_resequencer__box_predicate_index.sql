@@ -2,10 +2,10 @@
 
 {#-
     The index that messages use to find candidate subscriptions. One row per AND group of a subscription, period in this batch, and lookup
-    value (`key`). `signature` names the properties of the key, and is null if the group is not indexed. The macro filed_by chooses them.
+    value (`key`). `signature` names the properties of the key, and is null if the group is not indexed. The macro index_keys chooses them.
     `rest` holds the predicates that are left to evaluate for a candidate.
 -#}
-{%- set found = signatures() %}
+{%- set found = index_signatures() %}
 -- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 with statuses as (
@@ -42,9 +42,9 @@ grouped as (
         in_force.*,
         alternatives.number + 1 as matched_group,
         alternatives.predicates,
-        {{ read_operands('alternatives.predicates') }} as read,
-        transform(slice(in_force.definition.groups, 1, alternatives.number), one -> {{ read_operands('one') }}) as earlier,
-        {{ filed_by('alternatives.predicates') }} as parts
+        {{ with_typed_operands('alternatives.predicates') }} as read,
+        transform(slice(in_force.definition.groups, 1, alternatives.number), one -> {{ with_typed_operands('one') }}) as earlier,
+        {{ index_keys('alternatives.predicates') }} as parts
     from (
         -- A Service Bus filter is a group without predicates.
         select

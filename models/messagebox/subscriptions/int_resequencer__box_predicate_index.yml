@@ -22,12 +22,12 @@ unit_tests:
       A group is indexed by its equalities, in property order (eq; 7 and 7.0 are the same number). A list beside them is evaluated later
       (eq_in). Without equalities, each value of the shortest list is a key (in), unless the list ignores case (folded). Without lists, a
       numeric interval is indexed by the buckets that it overlaps (near is 6 long, so buckets are 8 long; below is -0.5 to 0.5; wide and
-      backward are not indexed). Only signatures that the macro signatures returns are used (rare).
+      backward are not indexed). Only signatures that the macro index_signatures returns are used (rare).
     config:
       enabled: "{{ var('resequencer__subscriptions', none) is not none }}"
     overrides:
       macros:
-        signatures:
+        index_signatures:
           - {text: '[{"property":"a","type":"text"},{"property":"n","type":"number"}]', parts: [{property: a, type: text}, {property: n, type: number}]}
           - {text: '[{"property":"a","type":"text"}]', parts: [{property: a, type: text}]}
           - {text: '[{"property":"n","type":"pieces of 8"}]', parts: [{property: n, type: pieces of 8}]}

@@ -42,7 +42,7 @@ events as (
             'settings' as changed_by, cast(null as bigint) as intake, cast(null as bigint) as place
         ) as event
     from definitions
-    inner join wave on {{ within_wave('definitions.at') }}
+    inner join wave on {{ is_in_messagebox_batch('definitions.at') }}
     union all
     select
         reported.record.subscription,
@@ -52,7 +52,7 @@ events as (
             cast(null as boolean) as terminates, reported.record.action_id as changed_by, reported.intake, reported.place
         ) as event
     from {{ ref('int_resequencer__box_outcomes_and_actions') }} as reported
-    inner join wave on {{ within_wave('reported.at') }}
+    inner join wave on {{ is_in_messagebox_batch('reported.at') }}
     where reported.fault is null and reported.action in ('enlist', 'start', 'stop', 'unenlist')
 
 ),
@@ -111,14 +111,14 @@ final as (
                         }) }}))
                     )
                 else named_struct(
-                    'status', {{ status_after() }},
+                    'status', {{ next_subscription_status() }},
                     'wanted', case when event.what = 'settings' then event.wanted else state.wanted end,
                     'version', coalesce(event.version, state.version), 'terminates', coalesce(event.terminates, state.terminates),
                     'begun', concat(state.begun, array({{ box_struct('status', {
-                        'status': status_after(), 'wanted': "case when event.what = 'settings' then event.wanted else state.wanted end",
+                        'status': next_subscription_status(), 'wanted': "case when event.what = 'settings' then event.wanted else state.wanted end",
                         'version': 'coalesce(event.version, state.version)', 'from_place': 'event.at', 'changed_by': 'event.changed_by',
-                        'starts': status_after() ~ " = 'started' and state.status <> 'started'",
-                        'ends': status_after() ~ " in ('unenlisted', 'removed') and state.status not in (" ~ status_after()
+                        'starts': next_subscription_status() ~ " = 'started' and state.status <> 'started'",
+                        'ends': next_subscription_status() ~ " in ('unenlisted', 'removed') and state.status not in (" ~ next_subscription_status()
                             ~ ", 'removed') and coalesce(case when event.is_removed then state.terminates else event.terminates end, state.terminates)",
                     }) }})),
                     'answers', case

@@ -4,7 +4,7 @@
 with box as (
 
     select * from {{ ref('resequencer__messagebox') }}
-    where batch_group = {{ newest_box_batch() }}
+    where batch_group = {{ newest_messagebox_number() }}
 
 ),
 

@@ -18,7 +18,7 @@ models:
       - name: process_id
         description: The process named by its begin action.
       - name: state
-        description: 1, 2, 4, 8, 32, 64 or 256 (macro state_name). 32 for a report.
+        description: 1, 2, 4, 8, 32, 64 or 256 (macro instance_state_name). 32 for a report.
       - name: subscription
         description: Its subscription. Null for a report.
       - name: reason

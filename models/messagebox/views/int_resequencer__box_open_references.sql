@@ -12,7 +12,7 @@ stood as (
     -- References of acknowledged subscriptions, and suspended references.
     select reference.*
     from box
-    where disposition = 'open' and batch_group = {{ newest_box_batch() }}
+    where disposition = 'open' and batch_group = {{ newest_messagebox_number() }}
 
 ),
 

@@ -14,7 +14,7 @@ with final as (
         entered_as,
         batch_id as routed_by
     from {{ ref('resequencer__messagebox') }}
-    where {{ has_entered() }} and subscription in {{ sql_texts(settings().rulesets | map(attribute='name') | list) }}
+    where {{ is_queue_entry() }} and subscription in {{ sql_texts(settings().rulesets | map(attribute='name') | list) }}
 
 )
 

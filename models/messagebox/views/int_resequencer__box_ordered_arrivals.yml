@@ -15,6 +15,6 @@ models:
       - name: enqueued_us
         description: When it entered, its effective arrival in the ledger, in microseconds since 1970.
       - name: entered_as
-        description: The tie-breaker among references that entered the queue at the same time (macro entered_as).
+        description: The tie-breaker among references that entered the queue at the same time (macro queue_entry_order).
       - name: routed_by
         description: Number of the batch of the MessageBox that put it there.

@@ -4,7 +4,7 @@
     Instances of ordered subscriptions: one row per sequence and epoch that has not closed. The state follows the ledger's session. It is
     256 before the first release, 8 after it, 2 while a processor has leased it, and 4 while it is suspended.
 -#}
-{%- if has_ordered() %}
+{%- if has_ordered_subscriptions() %}
 with newest_states as (
 
     select * from {{ ref('int_resequencer__newest_states') }}

@@ -4,7 +4,7 @@
     Queued references of ordered subscriptions that are not done, according to the ledger. One row per message and subscription. A
     reference is done once it is released or, if outcomes are reported, delivered or given up.
 -#}
-{%- if has_ordered() %}
+{%- if has_ordered_subscriptions() %}
 {%- set acknowledged = order_groups().items() | selectattr('1.is_acknowledged') | map('first') | list %}
 with ledger as (
 

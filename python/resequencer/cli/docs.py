@@ -191,7 +191,7 @@ def prepare(manifest: dict[str, Any], introduction: str) -> None:
     This sets the first page. The docs block is not called `__overview__`, because it would then replace the
     first page of every project that installs this package. Each model shows only its own compiled query,
     which cuts the page to a quarter of its size. Column types come from the YAML files. Steps get the tag
-    `STEP`. The models of the default lineage graph get the tag `PLAIN_PATH`.
+    `STEP`. The models of the default lineage graph get the tag `PLAIN_PATH`. The menu omits internal macros.
 
     Args:
         manifest: dbt's manifest, which is changed in place.
@@ -212,6 +212,9 @@ def prepare(manifest: dict[str, Any], introduction: str) -> None:
         for column in node["columns"].values():
             column["type"] = column["data_type"]
     package = "resequencer"
+    for macro in manifest["macros"].values():
+        if macro["package_name"] == package and not macro["description"]:
+            macro["docs"]["show"] = False
     own = manifest["docs"][f"doc.{package}.__{package}__"]["block_contents"]
     identity = f"doc.{package}.__overview__"
     manifest["docs"][identity] = {

@@ -1,6 +1,6 @@
 """Continuous mode: start a `dbt run` whenever data arrives or a timer expires.
 
-The project is parsed once, and Spark is started once. The macro `what_is_new` polls the inputs without
+The project is parsed once, and Spark is started once. The macro `log_new_work` polls the inputs without
 reading any file. Ctrl-C and SIGTERM stop the process. After an error it retries with backoff. After a kill,
 start it again: the first run completes the remaining work.
 """
@@ -27,11 +27,11 @@ from resequencer.cli.arguments import DbtParser
 from resequencer.cli.invoking import common_arguments
 from resequencer.cli.project import prepare_project
 
-LOOK_MACRO = "what_is_new"
+LOOK_MACRO = "log_new_work"
 CONFIGURATION = (Path("dbt_project.yml"), Path("profiles.yml"))
 LONGEST_WAIT_SECONDS = 300.0
 RUNS_BETWEEN_COLLECTIONS = 10
-# Part of the warning about files that a run left unread (macro _warn_of_unread_files).
+# Part of the warning about files that a run left unread (macro warn_of_unread_files).
 FILES_LEFT = "tried again in the next run"
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0}
 
@@ -179,7 +179,7 @@ def keep_files_left(keep: Callable[[str], None], event: Any) -> None:
 
 
 def keep_news(keep: Callable[[News], None], event: Any) -> None:
-    """From dbt's events, keep the output of the macro `what_is_new`."""
+    """From dbt's events, keep the output of the macro `log_new_work`."""
     if event.info.name == "JinjaLogInfo" and event.data.msg.startswith("{"):
         keep(News(**json.loads(event.data.msg)))
 

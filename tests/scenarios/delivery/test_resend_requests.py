@@ -84,7 +84,9 @@ def new_requests(
     spark = SparkSession.active()
     rows = [line for name, sequence in sequences.items() for line in lines(name, sequence)]
     spark.createDataFrame(rows, COLUMNS).createOrReplaceTempView("line")
-    standing, chunked = (call_macro(name, variables) for name in ("standing_rows", "chunked_rows"))
+    standing, chunked = (
+        call_macro(name, variables) for name in ("ranges_with_neighbors", "unrequested_chunks")
+    )
     new: dict[str, list[tuple[int, int]]] = {name: [] for name in sequences}
     for row in spark.sql(f"with standing as ({standing}) {chunked}").collect():
         if row.chunk is not None:

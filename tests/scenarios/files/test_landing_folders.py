@@ -234,7 +234,7 @@ def test_partition_folders_give_the_same_fields_to_few_files_and_to_many(project
 def test_a_wildcard_matches_no_hidden_name(
     call_macro: Callable[..., Any], glob: str, matched: list[str], others: list[str]
 ) -> None:
-    pattern = call_macro("_glob_pattern", glob=glob)
+    pattern = call_macro("glob_pattern", glob=glob)
     assert [path for path in matched + others if re.fullmatch(pattern, path)] == matched
 
 

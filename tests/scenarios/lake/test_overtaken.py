@@ -70,7 +70,7 @@ def test_overtaken_requests_change_nothing(project: Project) -> None:
 @pytest.mark.long(part="kills")
 def test_a_table_that_another_first_run_creates_is_not_replaced(project: Project) -> None:
     # The other run comes in after dbt has looked for the table, and before it creates it.
-    looked = "{%- set ingest = new_ingest() -%}"
+    looked = "{%- set ingest = plan_ingest() -%}"
     meanwhile = "{%- do run_query('create table ' ~ this ~ ' using delta as select 1 as others') -%}"
     project.edits = [Edit("models/staging/resequencer__arrivals.sql", looked, looked + meanwhile)]
     assert "Another run wrote to this table at the same time and committed first" in project.refusal(

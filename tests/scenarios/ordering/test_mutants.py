@@ -142,7 +142,7 @@ MUTANTS = {
     ),
     "a failed delivery leaves its instance running": (
         MESSAGEBOX,
-        Edit("macros/messagebox/life_after.sql", "when 'failed' then 4", "when 'failed' then i.state"),
+        Edit("macros/messagebox/instance_fold.sql", "when 'failed' then 4", "when 'failed' then i.state"),
     ),
     "a message that an instance got is a routing failure, too": (
         MESSAGEBOX,

@@ -338,6 +338,6 @@ def verdicts(
         "'T' as message_type",
         f"cast({at} as timestamp) as arrived_at",
     )
-    conditions = [call("_forwarding_filter", setting="filter", value=text) for text in filters]
+    conditions = [call("forwarding_filter", setting="filter", value=text) for text in filters]
     (row,) = records.selectExpr(*(f"{sql} as c{i}" for i, sql in enumerate(conditions))).collect()
     return {text: {True: "T", False: "F", None: "U"}[found] for text, found in zip(filters, row, strict=True)}

@@ -82,7 +82,7 @@ def test_a_rebuild_by_the_newest_subscriptions_a_stop_before_the_ledger_and_rete
     assert len(project.query(routed)) == 2
     project.variables["retain"] = "10m"
     ledger = f"{{ledger: {project.schema}.resequencer__ledger}}"
-    assert project.invoke("run-operation", "forget_batches", "--args", ledger).success
+    assert project.invoke("run-operation", "delete_expired_batches", "--args", ledger).success
     assert len(project.query(routed)) == 1
     assert project.query("select message_id from {s}.int_resequencer__publications") == [("new",)]
     project.test("--select", *tests)

@@ -45,7 +45,7 @@ def test_small_batches_are_interpreted(
 ) -> None:
     arguments = f"{{row_count: {row_count}}}"
     called = project.invoke(
-        "run-operation", "compile_if_worthwhile", "--args", arguments, compile_from=compile_from
+        "run-operation", "set_codegen_for_rows", "--args", arguments, compile_from=compile_from
     )
     assert called.success
     assert state() == expected
@@ -88,9 +88,9 @@ def test_a_setting_is_put_back(project: Project) -> None:
         if own is not None:
             SparkSession.active().conf.set(name, own)
         for _ in range(2):
-            assert called("set_for_now", value=rule, adds=True) == ",".join(filter(None, (own, rule)))
+            assert called("override_spark_conf", value=rule, adds=True) == ",".join(filter(None, (own, rule)))
         for _ in range(2):
-            assert called("put_back") == own
+            assert called("restore_spark_conf") == own
     SparkSession.active().conf.unset(name)
 
 

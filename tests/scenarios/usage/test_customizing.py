@@ -141,4 +141,4 @@ def test_one_edit_ignores_white_space(history: Seen) -> None:
 )
 def test_a_wrong_setting_is_refused(call_macro, wrong: Any, told: str) -> None:
     with pytest.raises(CompilationError, match=re.escape(SETTING + told)):
-        call_macro("_checked_settings", variables={SETTING: wrong})
+        call_macro("parse_settings", variables={SETTING: wrong})

@@ -580,7 +580,7 @@ def test_wrong_settings(call_macro, project: Project, wrong: dict[str, Any], tol
 def test_settings_that_are_wrong_as_written(call_macro, wrong, told):
     with pytest.raises(CompilationError) as raised:
         call_macro(
-            "_checked_settings", variables={f"resequencer__{name}": value for name, value in wrong.items()}
+            "parse_settings", variables={f"resequencer__{name}": value for name, value in wrong.items()}
         )
     for words in told:
         assert words in str(raised.value)
@@ -606,75 +606,75 @@ def test_state_is_held_in_delta_tables_only(project: Project, tmp_path: Path) ->
 
 # Settings of the models about history, by the macro that checks them and what it is called with.
 WRONG_ADVICE: list[tuple[str, dict[str, Any], list[str]]] = [
-    ("_slice_setting", {"value": "10ms"}, ["auto", "at least 1s"]),
-    ("_expression_setting", {"setting": "resequencer__sequence_class", "value": 3}, ["resequencer__sequence_class", "SQL expression"]),
-    ("_timestamp_setting", {"setting": "resequencer__what_if_from", "value": "soon"}, ["resequencer__what_if_from", "a timestamp"]),
-    ("_policies_setting", {"value": [{"name": "a", "bake_time": "auto"}]}, ["a.bake_time", "a duration"]),
-    ("_policies_setting", {"value": [{"name": "a", "session_size": 3, "on_overflow": "fail"}]}, ["a.on_overflow", "release, bypass"]),
-    ("_policies_setting", {"value": {"name": "a"}}, ["resequencer__policies", "not a list"]),
-    ("_policies_setting", {"value": ["a"]}, ["resequencer__policies[0]", "not a mapping"]),
-    ("_policies_setting", {"value": [{"name": "as_set"}]}, ["[0].name", "another name"]),
-    ("_policies_setting", {"value": [{"name": "a"}, {"name": "a"}]}, ["[1].name", "another policy"]),
-    ("_policies_setting", {"value": [{"name": "a", "bake_tme": "1s"}]}, ["a has an unknown field", "did you mean bake_time"]),
-    ("_policies_setting", {"value": [{"name": "a", "rulesets": "x"}]}, ["a.rulesets", "not a list"]),
-    ("_policies_setting", {"value": [{"name": "a", "rulesets": ["default", "y"]}]}, ["a.rulesets", "default"]),
-    ("_policies_setting", {"value": [{"name": "a", "bake_time": "soon"}]}, ["resequencer__policies a: resequencer__rulesets default.bake_time"]),
-    ("_policies_setting", {"value": [{"name": "a", "on_gap": "stand_in", "bake_time": "1s"}]}, ["a.on_gap", "skip, suspend"]),
-    ("_policies_setting", {"value": [{"name": "a", "key_type": "string"}]}, ["a.key_type", "were read as sequence"]),
-    ("_policies_setting", {"value": [{"name": "a", "key_type": "integer"}]}, ["a.key_type", "whole numbers of 64 bits"]),
-    ("_policies_setting", {"value": [{"name": "a", "rulesets": []}]}, ["a.rulesets", "not a list of names"]),
+    ("slice_setting", {"value": "10ms"}, ["auto", "at least 1s"]),
+    ("expression_setting", {"setting": "resequencer__sequence_class", "value": 3}, ["resequencer__sequence_class", "SQL expression"]),
+    ("timestamp_setting", {"setting": "resequencer__what_if_from", "value": "soon"}, ["resequencer__what_if_from", "a timestamp"]),
+    ("policies_setting", {"value": [{"name": "a", "bake_time": "auto"}]}, ["a.bake_time", "a duration"]),
+    ("policies_setting", {"value": [{"name": "a", "session_size": 3, "on_overflow": "fail"}]}, ["a.on_overflow", "release, bypass"]),
+    ("policies_setting", {"value": {"name": "a"}}, ["resequencer__policies", "not a list"]),
+    ("policies_setting", {"value": ["a"]}, ["resequencer__policies[0]", "not a mapping"]),
+    ("policies_setting", {"value": [{"name": "as_set"}]}, ["[0].name", "another name"]),
+    ("policies_setting", {"value": [{"name": "a"}, {"name": "a"}]}, ["[1].name", "another policy"]),
+    ("policies_setting", {"value": [{"name": "a", "bake_tme": "1s"}]}, ["a has an unknown field", "did you mean bake_time"]),
+    ("policies_setting", {"value": [{"name": "a", "rulesets": "x"}]}, ["a.rulesets", "not a list"]),
+    ("policies_setting", {"value": [{"name": "a", "rulesets": ["default", "y"]}]}, ["a.rulesets", "default"]),
+    ("policies_setting", {"value": [{"name": "a", "bake_time": "soon"}]}, ["resequencer__policies a: resequencer__rulesets default.bake_time"]),
+    ("policies_setting", {"value": [{"name": "a", "on_gap": "stand_in", "bake_time": "1s"}]}, ["a.on_gap", "skip, suspend"]),
+    ("policies_setting", {"value": [{"name": "a", "key_type": "string"}]}, ["a.key_type", "were read as sequence"]),
+    ("policies_setting", {"value": [{"name": "a", "key_type": "integer"}]}, ["a.key_type", "whole numbers of 64 bits"]),
+    ("policies_setting", {"value": [{"name": "a", "rulesets": []}]}, ["a.rulesets", "not a list of names"]),
     (
-        "_policies_setting",
+        "policies_setting",
         {"value": [{"name": "a", "start": 3}], "rulesets": [{"name": "b", "step": 2}]},
         ["a.start", "numbers of b were counted from 1"],
     ),
     (
-        "_policies_setting",
+        "policies_setting",
         {"value": [{"name": "a", "key_type": "long"}], "rulesets": [{"name": "b", "step": 5}]},
         ["a.key_type", "numbers of b have a step of 5", "off the step"],
     ),
     (
-        "_policies_setting",
+        "policies_setting",
         {"value": [{"name": "a", "key_type": "long"}], "rulesets": [{"name": "b", "key_type": "integer"}]},
         ["a.key_type", "were read as integer", "whole numbers of 64 bits"],
     ),
-    ("_policies_setting", {"value": [{"name": "a", "duplicates": "release"}]}, ["a: resequencer__rulesets default.duplicates", "each number only once"]),
-    ("_policies_setting", {"value": [{"name": "a", "session_timeout": "5s"}]}, ["a.session_timeout", "cannot be tried", "bake_time, on_gap, key_type"]),
-    ("_policies_setting", {"value": [{"name": "a", "hold": "whole_sequence"}]}, ["a.hold", "cannot be tried"]),
-    ("_policies_setting", {"value": [{"name": "a", "step": 2}]}, ["a.step", "cannot be tried"]),
-    ("_policies_setting", {"value": [{"name": "a", "start_after": "1s"}]}, ["a.start_after", "cannot be tried"]),
-    ("_policies_setting", {"value": [{"name": "a", "max_ahead": "1s"}]}, ["a.max_ahead", "cannot be tried"]),
-    ("_throughput_setting", {"value": 3}, ["resequencer__throughput", "not a mapping"]),
-    ("_throughput_setting", {"value": {"service": "1s"}}, ["unknown field service", "did you mean service_time"]),
-    ("_throughput_setting", {"value": {"wait": "1s"}}, [".service_time", "neither is attempts or resequencer__deliveries"]),
-    ("_throughput_setting", {"value": {"service_time": "1s", "every": "0s"}}, [".every", "at least 1s"]),
-    ("_throughput_setting", {"value": {"service_time": 0}}, [".service_time", "is 0"]),
-    ("_throughput_setting", {"value": {"attempts": "raw.x; y"}}, [".attempts", "name of a table"]),
-    ("_throughput_setting", {"value": {"attempts": "x", "failure_rate": 0.1}}, [".failure_rate", "from which it is measured"]),
-    ("_throughput_setting", {"value": {"service_time": "1s", "consumers": 3}}, [".consumers", "not a list"]),
-    ("_throughput_setting", {"value": {"service_time": "1s", "pressure_levels": [0]}}, [".pressure_levels[0]", "above 0"]),
-    ("_throughput_setting", {"value": {"service_time": 0, "attempts": "x"}}, [".service_time", "is 0"]),
-    ("_throughput_setting", {"value": {"service_time": "1s", "consumers": [2, "2"]}}, [".consumers[1]", "is 2 again"]),
-    ("_throughput_setting", {"value": {"service_time": "1s", "pressure_levels": [1, 2, 1.0]}}, [".pressure_levels[2]", "again"]),
+    ("policies_setting", {"value": [{"name": "a", "duplicates": "release"}]}, ["a: resequencer__rulesets default.duplicates", "each number only once"]),
+    ("policies_setting", {"value": [{"name": "a", "session_timeout": "5s"}]}, ["a.session_timeout", "cannot be tried", "bake_time, on_gap, key_type"]),
+    ("policies_setting", {"value": [{"name": "a", "hold": "whole_sequence"}]}, ["a.hold", "cannot be tried"]),
+    ("policies_setting", {"value": [{"name": "a", "step": 2}]}, ["a.step", "cannot be tried"]),
+    ("policies_setting", {"value": [{"name": "a", "start_after": "1s"}]}, ["a.start_after", "cannot be tried"]),
+    ("policies_setting", {"value": [{"name": "a", "max_ahead": "1s"}]}, ["a.max_ahead", "cannot be tried"]),
+    ("throughput_setting", {"value": 3}, ["resequencer__throughput", "not a mapping"]),
+    ("throughput_setting", {"value": {"service": "1s"}}, ["unknown field service", "did you mean service_time"]),
+    ("throughput_setting", {"value": {"wait": "1s"}}, [".service_time", "neither is attempts or resequencer__deliveries"]),
+    ("throughput_setting", {"value": {"service_time": "1s", "every": "0s"}}, [".every", "at least 1s"]),
+    ("throughput_setting", {"value": {"service_time": 0}}, [".service_time", "is 0"]),
+    ("throughput_setting", {"value": {"attempts": "raw.x; y"}}, [".attempts", "name of a table"]),
+    ("throughput_setting", {"value": {"attempts": "x", "failure_rate": 0.1}}, [".failure_rate", "from which it is measured"]),
+    ("throughput_setting", {"value": {"service_time": "1s", "consumers": 3}}, [".consumers", "not a list"]),
+    ("throughput_setting", {"value": {"service_time": "1s", "pressure_levels": [0]}}, [".pressure_levels[0]", "above 0"]),
+    ("throughput_setting", {"value": {"service_time": 0, "attempts": "x"}}, [".service_time", "is 0"]),
+    ("throughput_setting", {"value": {"service_time": "1s", "consumers": [2, "2"]}}, [".consumers[1]", "is 2 again"]),
+    ("throughput_setting", {"value": {"service_time": "1s", "pressure_levels": [1, 2, 1.0]}}, [".pressure_levels[2]", "again"]),
     *(
-        ("_throughput_setting", {"value": {"service_time": "1s", field: value}}, [f".{field}", "0 or a number above 0"])
+        ("throughput_setting", {"value": {"service_time": "1s", field: value}}, [f".{field}", "0 or a number above 0"])
         for field in ("failure_rate", "service_variation")
         for value in (False, "", -1, float("inf"))
     ),
-    ("_resend_setting", {"value": 3}, ["not a mapping", "{chunk: 100"]),
-    ("_resend_setting", {"value": {"chunks": 3}}, ["unknown field chunks", "did you mean chunk"]),
-    ("_resend_setting", {"value": {"chunk": 0}}, [".chunk is 0", "at least 1"]),
-    ("_resend_setting", {"value": {"attempts": "many"}}, [".attempts", "a whole number"]),
-    ("_resend_setting", {"value": {"wait": 30}}, [".wait", "30s"]),
-    ("_resend_setting", {"value": {"wait": 0}}, [".wait is 0", "30s"]),
-    ("_resend_setting", {"value": {"factor": 0.5}}, [".factor is 0.5", "from 1 to 1000"]),
-    ("_resend_setting", {"value": {"factor": "twice"}}, [".factor", "a number above 0"]),
-    ("_resend_setting", {"value": {"most": 100001}}, [".most", "at most 100000"]),
-    ("_expression_setting", {"setting": "resequencer__producer", "value": 3}, ["resequencer__producer", "SQL expression"]),
-    *(("_lookback_setting", {"value": value}, [f" is {value}", "a duration such as 1h, a whole number"]) for value in (-1, "-1h", True)),
-    ("_lookback_setting", {"value": "1 hour"}, ["1 hour", "a whole number with a unit"]),
-    ("_number_setting", {"value": "1e999"}, ["1e999", "too large", "at most 1e300"]),
-    ("_number_setting", {"value": "1e999", "below": 1}, ["1e999", "and below 1."]),
+    ("resend_setting", {"value": 3}, ["not a mapping", "{chunk: 100"]),
+    ("resend_setting", {"value": {"chunks": 3}}, ["unknown field chunks", "did you mean chunk"]),
+    ("resend_setting", {"value": {"chunk": 0}}, [".chunk is 0", "at least 1"]),
+    ("resend_setting", {"value": {"attempts": "many"}}, [".attempts", "a whole number"]),
+    ("resend_setting", {"value": {"wait": 30}}, [".wait", "30s"]),
+    ("resend_setting", {"value": {"wait": 0}}, [".wait is 0", "30s"]),
+    ("resend_setting", {"value": {"factor": 0.5}}, [".factor is 0.5", "from 1 to 1000"]),
+    ("resend_setting", {"value": {"factor": "twice"}}, [".factor", "a number above 0"]),
+    ("resend_setting", {"value": {"most": 100001}}, [".most", "at most 100000"]),
+    ("expression_setting", {"setting": "resequencer__producer", "value": 3}, ["resequencer__producer", "SQL expression"]),
+    *(("lookback_setting", {"value": value}, [f" is {value}", "a duration such as 1h, a whole number"]) for value in (-1, "-1h", True)),
+    ("lookback_setting", {"value": "1 hour"}, ["1 hour", "a whole number with a unit"]),
+    ("number_setting", {"value": "1e999"}, ["1e999", "too large", "at most 1e300"]),
+    ("number_setting", {"value": "1e999", "below": 1}, ["1e999", "and below 1."]),
 ]  # fmt: skip
 
 
@@ -753,7 +753,7 @@ WRONG_ACTIONS: dict[str, list[str]] = {
 @pytest.mark.parametrize(("rules", "told"), WRONG_RULES, ids=str)
 def test_wrong_rules_of_forwarding(call_macro: Callable[..., None], rules: Any, told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
-        call_macro("_forwarding_setting", value=rules)
+        call_macro("forwarding_setting", value=rules)
     for words in ["resequencer__forwarding", "Fix: ", *told]:
         assert words in str(raised.value)
 
@@ -769,7 +769,7 @@ def test_wrong_texts_of_forwarding(
 ) -> None:
     rule = {"name": "a", "filter": "1 = 1", "set": "SET x = 1", field: text}
     with pytest.raises(CompilationError) as raised:
-        call_macro("_forwarding_setting", value=[rule])
+        call_macro("forwarding_setting", value=[rule])
     for words in [f"resequencer__forwarding a.{field}", "Fix: ", *told]:
         assert words in str(raised.value)
 
@@ -779,7 +779,7 @@ def test_wrong_rulesets(
     call_macro: Callable[..., None], rulesets: list[dict[str, Any]], told: list[str]
 ) -> None:
     with pytest.raises(CompilationError) as raised:
-        call_macro("_rulesets_setting", value=rulesets)
+        call_macro("rulesets_setting", value=rulesets)
     for words in told:
         assert words in str(raised.value)
     assert "in macro" not in str(raised.value)
@@ -792,19 +792,19 @@ def test_wrong_rulesets(
 def test_what_is_forgotten_is_no_repeat(call_macro: Callable[..., None], field: dict[str, Any]) -> None:
     with pytest.raises(CompilationError, match="is 2d, which is longer than resequencer__retain"):
         call_macro(
-            "_rulesets_setting", variables={"resequencer__retain": "1d"}, value=[{"name": "a", **field}]
+            "rulesets_setting", variables={"resequencer__retain": "1d"}, value=[{"name": "a", **field}]
         )
 
 
 def test_a_number_waits_where_there_is_one_that_may(call_macro) -> None:
     restart = {"backward": 100, "forward": 154, "within": "5s"}
-    (ruleset,) = call_macro("_rulesets_setting", value=[{"name": "a", "wrap_at": 256, "restart": restart}])
+    (ruleset,) = call_macro("rulesets_setting", value=[{"name": "a", "wrap_at": 256, "restart": restart}])
     assert [ruleset["mode"][name] for name in ("backward", "forward", "within_us")] == [100, 154, 5_000_000]
 
 
 def test_an_empty_link_is_none(call_macro) -> None:
     (ruleset,) = call_macro(
-        "_rulesets_setting", value=[{"name": "a", "step": 5, "span_to": None, "previous": None}]
+        "rulesets_setting", value=[{"name": "a", "step": 5, "span_to": None, "previous": None}]
     )
     assert (ruleset["step"], ruleset["mode"]["linked_by"]) == (5, None)
 
@@ -815,7 +815,7 @@ def test_wrong_rulesets_where_outcomes_come_in(
 ) -> None:
     outcomes = {"resequencer__deliveries": {"path": "/lake/outcomes"}}
     with pytest.raises(CompilationError) as raised:
-        call_macro("_rulesets_setting", variables=outcomes, value=rulesets)
+        call_macro("rulesets_setting", variables=outcomes, value=rulesets)
     for words in told:
         assert words in str(raised.value)
     assert "Fix: " in str(raised.value)
@@ -824,7 +824,7 @@ def test_wrong_rulesets_where_outcomes_come_in(
 @pytest.mark.parametrize(("value", "told"), WRONG_INPUTS, ids=str)
 def test_wrong_inputs(call_macro: Callable[..., None], value: Any, told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
-        call_macro("_input_setting", setting="resequencer__deliveries", value=value)
+        call_macro("input_setting", setting="resequencer__deliveries", value=value)
     for words in told:
         assert words in str(raised.value)
     assert "Fix: " in str(raised.value)
@@ -843,7 +843,7 @@ WRONG_TOPICS: list[tuple[dict[str, Any], list[str]]] = [
 @pytest.mark.parametrize(("value", "told"), WRONG_TOPICS, ids=str)
 def test_wrong_topics(call_macro: Callable[..., None], value: dict[str, Any], told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
-        call_macro("_landing_setting", value={"format": "kafka", **value})
+        call_macro("landing_setting", value={"format": "kafka", **value})
     for words in [*told, "Fix: "]:
         assert words in str(raised.value)
 
@@ -852,7 +852,7 @@ def test_wrong_topics(call_macro: Callable[..., None], value: dict[str, Any], to
 def test_wrong_settings_of_advice(
     call_macro: Callable[..., None], macro: str, arguments: dict[str, Any], told: list[str]
 ) -> None:
-    if macro == "_policies_setting":
+    if macro == "policies_setting":
         arguments = {"rulesets": None} | arguments
     else:
         arguments = {"setting": f"resequencer_{macro.removesuffix('_setting')}"} | arguments
@@ -874,7 +874,7 @@ def test_wrong_settings_of_advice(
     ids=str,
 )
 def test_right_settings_of_advice(call_macro, value: dict[str, Any]) -> None:
-    checked = call_macro("_throughput_setting", setting="resequencer__throughput", value=value)
+    checked = call_macro("throughput_setting", setting="resequencer__throughput", value=value)
     assert (checked["service_us"], checked["attempts"]) == (1_000_000, value.get("attempts"))
     assert checked["failure_rate"] == float(value.get("failure_rate", 0))
     assert checked["service_variation"] == float(value.get("service_variation", 1))
@@ -897,15 +897,15 @@ def test_a_policy_takes_away_what_means_something_beside_it_alone(
     call_macro: Callable[..., Any], ruleset: dict[str, Any], changed: dict[str, Any]
 ) -> None:
     tried = call_macro(
-        "_policies_setting", value=[{"name": "a", **changed}], rulesets=[{"name": "r", **ruleset}]
+        "policies_setting", value=[{"name": "a", **changed}], rulesets=[{"name": "r", **ruleset}]
     )
     assert [one["name"] for one in tried[0]["rulesets"]] == ["r"]
 
 
 def test_an_empty_setting_of_requests_is_the_default(call_macro: Callable[..., Any]) -> None:
     default = {"chunk": 100, "attempts": 5, "wait": "30s", "factor": 2, "most": 1000}
-    of_default = call_macro("_resend_setting", setting="resequencer__resend", value=default)
-    assert call_macro("_resend_setting", setting="resequencer__resend", value={}) == of_default
+    of_default = call_macro("resend_setting", setting="resequencer__resend", value=default)
+    assert call_macro("resend_setting", setting="resequencer__resend", value={}) == of_default
     assert of_default["wait_us"] == 30_000_000
 
 
@@ -980,7 +980,7 @@ WRONG_DEFAULTS: list[tuple[dict[str, Any], list[str]]] = [
 @pytest.mark.parametrize(("variables", "told"), WRONG_DEFAULTS, ids=str)
 def test_wrong_defaults(call_macro: Callable[..., None], variables: dict[str, Any], told: list[str]) -> None:
     with pytest.raises(CompilationError) as raised:
-        call_macro("_ruleset_entries", variables)
+        call_macro("ruleset_entries", variables)
     for words in [*told, "Fix: "]:
         assert words in str(raised.value)
 
@@ -997,19 +997,19 @@ def test_what_rulesets_have_by_default(call_macro: Callable[..., Any]) -> None:
         "resequencer__rulesets": rulesets,
         DEFAULTS: {"bake_time": "30s", "capacity": 5, "start": None},
     }
-    assert call_macro("_ruleset_entries", variables) == [
+    assert call_macro("ruleset_entries", variables) == [
         {"bake_time": "30s", "capacity": 5, "name": "a"},
         {"capacity": 5, "name": "b", "bake_time": "1s"},
         {"capacity": 5, "name": "c"},
         {"capacity": 5, "name": "d", "outlink": "bypass"},
     ]
-    assert call_macro("_ruleset_entries", {DEFAULTS: {"bake_time": "30s"}}) == [
+    assert call_macro("ruleset_entries", {DEFAULTS: {"bake_time": "30s"}}) == [
         {"bake_time": "30s", "name": "default"}
     ]
-    assert call_macro("_ruleset_entries", variables | {FAILOVER: ["b"]})[1] == {
+    assert call_macro("ruleset_entries", variables | {FAILOVER: ["b"]})[1] == {
         "capacity": 5, "name": "b", "bake_time": "1s", "session_size": 0, "on_overflow": "release",
     }  # fmt: skip
-    assert call_macro("_ruleset_entries", {}) is None
+    assert call_macro("ruleset_entries", {}) is None
 
 
 @pytest.mark.parametrize("name", ["resequencer__ruleset", "RESEQUENCER__RULESETS", "Resequencer_rulesets"])

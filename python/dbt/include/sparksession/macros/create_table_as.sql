@@ -7,7 +7,7 @@
 -#}
 {%- macro sparksession__create_table_as(temporary, relation, compiled_code, language='sql') -%}
   {%- if language != 'python' -%}
-    {%- set query = adapter.prepare_steps(compiled_code, model.schema, context.get('after_step')) if has_steps(compiled_code)
+    {%- set query = adapter.prepare_steps(compiled_code, model.schema, context.get('log_computed_step')) if has_steps(compiled_code)
         else compiled_code -%}
     {%- if temporary or config.get('materialized') != 'incremental' or load_relation(relation) is not none -%}
       {{ return(spark__create_table_as(temporary, relation, query, language)) }}
@@ -22,7 +22,7 @@
     {%- endif -%}
     {%- do adapter.execute(creation) -%}
     {#- Another run may find the empty table, and write first. -#}
-    {%- set guarded = 'select * from (' ~ query ~ '\n) ' ~ context['unless_overtaken']('select max(1) from ' ~ relation, 1) -%}
+    {%- set guarded = 'select * from (' ~ query ~ '\n) ' ~ context['concurrent_write_guard']('select max(1) from ' ~ relation, 1) -%}
     {{ return('insert overwrite table ' ~ relation ~ ' ' ~ partition_cols(label='partition') ~ ' ' ~ guarded) }}
   {%- endif -%}
 

@@ -1,0 +1,80 @@
+{% macro choose_bake_times(ledger, last) -%}
+    {#-
+        Sets this batch's bake time for each order group with `bake_time: auto`. It depends only on the longest advice for any ruleset of
+        the group and on what the last batch recorded (docs/advice.md). `order_groups()` returns it while the ledger compiles, and the batch
+        records it.
+    -#}
+    {%- set advice = adapter.get_relation(database=ledger.database, schema=ledger.schema, identifier='resequencer__bake_time_advice')
+    if ledger and has_mode('auto')
+        else none -%}
+    {%- set rows_ = run_query(
+        'select ruleset, cast(advised_ms as string) from ' ~ advice ~ ' where advised_ms is not null'
+    ).rows if advice is not none else [] -%}
+    {%- set group_of = dict(zip(settings().rulesets | map(attribute='name'), settings().rulesets | map(attribute='order_group'))) -%}
+    {%- set advised = {} -%}
+    {%- for row in rows_ -%}
+        {%- set name = group_of.get(row[0]) -%}
+        {%- do advised.update({name: [advised.get(name, 0), (row[1] | int) * 1000] | max}) -%}
+    {%- endfor -%}
+    {%- set taken = {} -%}
+    {%- for name, group in order_groups().items() if group.auto -%}
+        {%- do taken.update({name: next_bake_time(group.auto, last.get('order_groups', {}).get(name), advised.get(name))}) -%}
+    {%- endfor -%}
+    {%- do context.update({'_resequencer_bake_times': taken}) -%}
+{%- endmacro %}
+
+{% macro next_bake_time(auto, before, advised_us) -%}
+    {#-
+        The bake time of the next batch: {bake_us, batches_below, is_advised}, in microseconds. The first advice is adopted at once, because
+        the initial value is only a guess; is_advised records that. After that, the bake time is raised at once if the advice is more than 5
+        % higher, because late messages are costly. It is lowered only if the advice was more than 25 % lower for three batches in a row
+        (counted by batches_below), so that one calm hour does not lower it.
+          auto        the bounds and the initial value
+          before      the order group as the last batch recorded it; none in the first batch
+          advised_us  the advice; none if there is too little data
+    -#}
+    {%- set before = before or {} -%}
+    {%- set current = [[before.get('bake_us') or auto.initial_us, auto.from_us] | max, auto.to_us] | min -%}
+    {%- set was_advised = before.get('is_advised') or false -%}
+    {%- if advised_us is none -%}
+        {%- do return({'bake_us': current, 'batches_below': 0, 'is_advised': was_advised}) -%}
+    {%- endif -%}
+    {%- set wanted = [[advised_us, auto.from_us] | max, auto.to_us] | min -%}
+    {%- set below = (before.get('batches_below') or 0) + 1 -%}
+    {%- set is_lower = 100 * wanted < 75 * current -%}
+    {%- set is_taken = not was_advised or 100 * wanted > 105 * current or (is_lower and below >= 3) -%}
+    {%- do return({
+        'bake_us': wanted if is_taken else current,
+        'batches_below': below if is_lower and not is_taken else 0,
+        'is_advised': true,
+    }) -%}
+{%- endmacro %}
+
+{% macro bake_periods(ledger, batch) -%}
+    {#-
+        The bake times of each order group with `bake_time: auto` over time: {name: [{from_us, to_us, bake_us}]}. A normal run has only its
+        own bake time. A rebuild has the recorded bake times of all batches. A period starts just after the previous clock, so earlier
+        arrivals precede the change in a rebuild too.
+    -#}
+    {%- set recorded = run_query(
+        'select batch.order_groups, cast(unix_micros(batch.previous_clock) as string) from ' ~ ledger
+        ~ " where disposition = 'batch' and batch.number < " ~ batch.number ~ ' order by batch.number'
+    ).rows if batch.is_rebuild and has_mode('auto') else [] -%}
+    {%- set batches = [] -%}
+    {%- for row in recorded -%}{%- do batches.append((fromjson(row[0]), fromjson(row[1] or 'null'))) -%}{%- endfor -%}
+    {%- do batches.append((order_groups(), batch.previous_clock_us)) -%}
+    {%- set periods = {} -%}
+    {%- for name, group in order_groups().items() if group.auto -%}
+        {%- set of_group = [] -%}
+        {%- for groups, clock_before_us in batches -%}
+            {%- set bake_us = groups.get(name, {}).get('bake_us') -%}
+            {%- if not of_group or of_group[-1].bake_us != bake_us -%}
+                {%- if of_group -%}{%- do of_group[-1].update({'to_us': clock_before_us}) -%}{%- endif -%}
+                {%- set from_us = clock_before_us + 1 if clock_before_us is not none else none -%}
+                {%- do of_group.append({'from_us': from_us, 'to_us': 9223372036854775807, 'bake_us': bake_us}) -%}
+            {%- endif -%}
+        {%- endfor -%}
+        {%- do periods.update({name: of_group}) -%}
+    {%- endfor -%}
+    {%- do return(periods) -%}
+{%- endmacro %}

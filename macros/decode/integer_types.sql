@@ -1,3 +1,0 @@
-{% macro integer_types() -%}
-    {%- do return(['tinyint', 'smallint', 'int', 'bigint']) -%}
-{%- endmacro %}

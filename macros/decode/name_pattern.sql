@@ -1,4 +1,0 @@
-{% macro name_pattern() -%}
-    {#- The pattern of a name in Spark SQL, quoted or not. -#}
-    {%- do return('(?:`(?:[^`]|``)+`|[A-Za-z_]\\w*)') -%}
-{%- endmacro %}

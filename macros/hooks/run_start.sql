@@ -1,0 +1,186 @@
+{% macro validate_settings() -%}
+    {#-
+        Runs before the first model of every invocation (on-run-start). An invalid setting stops the run here, before anything is written.
+        Only the location of the lake is checked if another project builds only its own models.
+    -#}
+    {%- do check_lake_location() if execute -%}
+    {%- set ours = [] -%}
+    {%- for resource in selected_resources if resource.split('.')[1] == 'resequencer' -%}{%- do ours.append(resource) -%}{%- endfor -%}
+    {%- if execute and not ours and flags.WHICH != 'run-operation' -%}{%- do return('') -%}{%- endif -%}
+    {%- do check_variable_names() -%}
+    {%- set checked = settings() -%}
+    {%- do warn_of_retired_settings() -%}
+    {%- do warn_of_unscoped_properties(forwarding_rules()) -%}
+    {%- if checked.batch is not none and flags.WHICH in ['run', 'build'] -%}
+        {%- do setting_error(
+            'resequencer__batch',
+            'is set, but dbt run and dbt build always decide a new batch',
+            'remove it, or use it with dbt show or dbt compile'
+        ) -%}
+    {%- endif -%}
+    {%- if execute -%}
+        {%- do check_file_format() -%}
+        {%- do set_codegen_for_rows(0) -%}
+        {%- set writes = flags.WHICH in ['run', 'build'] -%}
+        {%- do register_stored_tables() if writes -%}
+        {%- set unnumbered = check_format() -%}
+        {%- if checked.arrivals_relation is not none -%}
+            {%- set problem = query_error('select ' ~ checked.arrivals_cursor ~ ' from ' ~ checked.arrivals_relation) -%}
+            {%- if problem is not none -%}
+                {%- do setting_error(
+                    'resequencer__arrivals_relation',
+                    'cannot be read: ' ~ problem,
+                    'use an existing table or view that has the column named in resequencer__arrivals_cursor'
+                ) -%}
+            {%- endif -%}
+            {%- do check_columns(record_fields()) -%}
+            {%- do check_lookback() -%}
+        {%- elif checked.landing.format == 'table' -%}
+            {%- do check_partitioned_table(checked.landing) -%}
+        {%- elif checked.landing.format != 'kafka' -%}
+            {%- do check_landing(checked.landing, 'resequencer__arrivals') -%}
+            {%- do check_records_expression(checked.landing) -%}
+        {%- endif -%}
+        {%- if checked.arrivals_relation is none and checked.landing.schema is not none -%}
+            {%- do check_columns(record_fields()) -%}
+        {%- endif -%}
+        {%- do check_passthrough() -%}
+        {%- for input in [checked.deliveries, checked.actions] if input is not none -%}
+            {%- do check_input(input) -%}
+        {%- endfor -%}
+        {%- do check_patterns(
+            checked.rulesets, 'resequencer__rulesets' if checked.subscriptions is none else 'resequencer__subscriptions'
+        ) -%}
+        {%- do check_subscriptions(subscription_definitions() or []) -%}
+        {%- do warn_of_missing_deliveries(subscription_definitions() or []) -%}
+        {%- do _check_message_expressions(_message_expressions(checked)) -%}
+        {%- if checked.advice and checked.python_models -%}
+            {%- do _check_advice_settings(checked) -%}
+        {%- endif -%}
+        {%- set ledger = model_relation('resequencer__ledger') -%}
+        {%- set last = previous_batch(ledger) -%}
+        {#- With as_of: newest, the clock is computed after the ingest. -#}
+        {%- if checked.as_of != 'newest' -%}{%- do run_clock(last) -%}{%- endif -%}
+        {%- if has_subscriptions() and not flags.FULL_REFRESH -%}
+            {%- do check_rebuilt_together(model_relation('resequencer__messagebox'), (last or {}).get('routed_to')) -%}
+        {%- endif -%}
+        {%- if last is not none -%}
+            {%- do check_position_kind(ledger, last) -%}
+            {%- do check_no_table_lost(ledger, last) -%}
+        {%- endif -%}
+        {%- set routes = checked.subscriptions is not none and writes -%}
+        {%- set routed = newest_messagebox_batch() if routes else none -%}
+        {%- if routes -%}
+            {%- do check_ordered_subscriptions(routed, (last or {}).get('routed_to')) -%}
+        {%- endif -%}
+        {%- if last is not none and not flags.FULL_REFRESH -%}
+            {%- do check_ledger_columns(ledger, last) -%}
+            {%- do check_order_groups(ledger, last) -%}
+        {%- elif last is not none -%}
+            {%- do check_history_is_complete(ledger) -%}
+        {%- endif -%}
+        {%- do restore_codegen() -%}
+        {%- if writes -%}
+            {%- do migrate_lake(unnumbered, last) -%}
+        {%- elif is_format_1(last) -%}
+            {%- do setting_error(ledger | string, 'is stored in format 1', 'call dbt run once, which migrates it') -%}
+        {%- endif -%}
+        {%- if routes -%}
+            {%- do check_messagebox(routed, flags.FULL_REFRESH) -%}
+            {%- do create_messagebox() -%}
+        {%- endif -%}
+        {%- do add_passthrough_column(ledger, last) if writes -%}
+        {%- do delete_outdated_set_aside_rows() -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _check_advice_settings(checked) -%}
+    {#- Checks the settings of the history models that need Spark: the times, and the sequence class over the ledger's columns. -#}
+    {%- for bound in ['what_if_from', 'what_if_to'] if checked[bound] is not none -%}
+        {%- set is_time = run_query('select ' ~ as_utc_timestamp(sql_text(checked[bound])) ~ ' is not null').rows[0][0] -%}
+        {%- if not is_time -%}
+            {%- do setting_error(
+                'resequencer__' ~ bound,
+                'is ' ~ checked[bound] | tojson ~ ', which is not a valid time',
+                'use a timestamp such as 2026-01-31T12:00:00Z'
+            ) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- if checked.sequence_class is not none -%}
+        {%- set contents = modules.re.search(
+            '(?i)\\b(properties|body|raw_record)\\b', modules.re.sub('(?s)' ~ string_literal_pattern(), ' ', checked.sequence_class)
+        ) -%}
+        {%- if has_subscriptions() and contents -%}
+            {%- do setting_error(
+                'resequencer__sequence_class',
+                'reads ' ~ contents.group(1) ~ ', but with resequencer__subscriptions that column is in resequencer__arrivals only',
+                'use a SQL expression over the other columns of the ledger, such as ruleset, sequence_id or message_type'
+            ) -%}
+        {%- endif -%}
+        {%- set problem = _message_expression_error(checked.sequence_class) -%}
+        {%- if problem is not none -%}
+            {%- do setting_error(
+                'resequencer__sequence_class',
+                'cannot be read: ' ~ problem,
+                "use a SQL expression over the ledger's columns, such as properties['tenant']"
+            ) -%}
+        {%- endif -%}
+    {%- endif -%}
+    {%- if checked.throughput and checked.throughput.attempts is not none -%}
+        {%- do _check_attempts(checked.throughput.attempts) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _check_attempts(attempts) -%}
+    {#- Checks that Spark can read resequencer__throughput.attempts. -#}
+    {%- set columns = 'message_id, cast(sent_at as timestamp), cast(`at` as timestamp), cast(outcome as string)' -%}
+    {%- set problem = query_error('select ' ~ columns ~ ' from ' ~ attempts) -%}
+    {%- if problem is not none -%}
+        {%- set remedy = 'use an existing table or view with the columns message_id, sent_at, at and outcome' -%}
+        {%- do setting_error('resequencer__throughput.attempts', 'cannot be read: ' ~ problem, remedy) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _check_message_expressions(expressions) -%}
+    {#- Checks that Spark can read expressions over a message's columns. They are given by the name of their setting. -#}
+    {%- for setting in expressions -%}
+        {%- set problem = _message_expression_error(expressions[setting]) -%}
+        {%- if problem is not none -%}
+            {%- do setting_error(
+                setting, 'cannot be read: ' ~ problem, "use a SQL expression over the columns of a message, such as properties['device']"
+            ) -%}
+        {%- endif -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _message_expressions(checked) -%}
+    {#- The settings that are expressions over a message's columns and differ from their default: {name: expression}. -#}
+    {%- set expressions = {} -%}
+    {%- if checked.producer != "properties['producer']" -%}
+        {%- do expressions.update({'resequencer__producer': checked.producer}) -%}
+    {%- endif -%}
+    {%- for pipeline in checked.pipelines if pipeline.message_type is not none -%}
+        {%- do expressions.update({'resequencer__pipelines ' ~ pipeline.name ~ '.message_type': pipeline.message_type}) -%}
+    {%- endfor -%}
+    {%- set defaults = default_publisher_expressions() -%}
+    {%- for field, expression in checked.publisher.items() if expression != defaults[field] -%}
+        {%- do expressions.update({'resequencer__publisher.' ~ field: expression}) -%}
+    {%- endfor -%}
+    {%- do return(expressions) -%}
+{%- endmacro %}
+
+{% macro _message_expression_error(expression) -%}
+    {#- Spark's error for a per-row expression over the ledger's columns and the message's origin, or none. -#}
+    {%- set columns = [] -%}
+    {%- for name, type in row_fields().ledger.items() -%}{%- do columns.append('cast(null as ' ~ type ~ ') as ' ~ name) -%}{%- endfor -%}
+    {%- if has_subscriptions() -%}
+        {%- do columns.extend(['cast(null as string) as entity', 'cast(null as string) as file_path']) -%}
+    {%- endif -%}
+    {#-
+        The expression is selected next to a column, so an aggregate fails. It is passed as a string, so a syntax error is reported like an
+        analysis error.
+    -#}
+    {%- set query = 'select message_id, cast((' ~ expression ~ ') as string) from (select ' ~ columns | join(', ') ~ ')' -%}
+    {%- set problem = query_error('execute immediate ' ~ sql_text(query)) -%}
+    {%- do return(none if problem is none else problem.split('== SQL')[0] | trim) -%}
+{%- endmacro %}

@@ -1,0 +1,220 @@
+{% macro plan_ingest() -%}
+    {#-
+        The ingest of this run, computed once when the arrivals compile: {number, files, fields, has_table, clock_us}. The decoder is
+        checked here against the fields of the landed data, before anything is written. An empty lake has no fields to check against.
+    -#}
+    {%- do set_codegen_for_rows(0) -%}
+    {%- set landing = settings().landing -%}
+    {%- set existing = load_relation(this) if execute else none -%}
+    {#-
+        Get the number before listing the new files. If another run loads them in between, both runs then have the same number and conflict.
+    -#}
+    {%- set newest = max_partition_value(existing, 'ingest_batch') -%}
+    {%- if landing.format == 'kafka' -%}
+        {%- set files = new_kafka_ranges(existing, landing) -%}
+    {%- elif landing.format == 'table' -%}
+        {%- set files = new_table_ranges(existing, landing, (newest or 0) + 1) -%}
+    {%- else -%}
+        {%- set files = new_landing_files(existing, landing, 'unix_micros(file_modified_at)') -%}
+    {%- endif -%}
+    {%- set clock_us = _ingest_clock() if files else 0 -%}
+    {%- if landing.format not in ['kafka', 'table'] -%}
+        {%- set files = flag_corrupt_files(landing, choose_file_readers(landing, files, existing, clock_us)) -%}
+        {%- do remember_new_files(landing, files, (newest or 0) + 1) -%}
+        {%- do mark_untimed_files(landing, files) -%}
+    {%- endif -%}
+    {%- if files and landing.format != 'table' -%}
+        {%- do log_progress(
+            '{:,} {} to load, {:,} bytes'.format(
+                files | length, 'partitions' if landing.format == 'kafka' else 'files', files | map(attribute='size') | map('int') | sum
+            )
+        ) -%}
+    {%- endif -%}
+    {%- do set_codegen_for_rows(record_estimate(files)) -%}
+    {%- set fields = _ingested_fields(existing, newest) -%}
+    {#- A known field keeps its type, so records are inspected only for unknown fields. -#}
+    {#- A record may have a field of its own with the name of a stored time. -#}
+    {%- set times = mapped_field_names() | select('in', stored_time_fields()) | reject('in', fields) | list if files else [] -%}
+    {%- set may_be_bytes = landing.format == 'avro' and mapped_field_names() and not fields -%}
+    {%- if files and landing.schema is none and (
+        times or may_be_bytes or first_invalid_column(prune_nested_fields(record_fields(fields)), record_fields(fields)) is not none
+    ) -%}
+        {%- set fields = extend_known_fields(landing, files, fields) -%}
+        {%- for name in times -%}{%- do fields.setdefault(name, 'timestamp') -%}{%- endfor -%}
+    {%- endif -%}
+    {%- set number = (newest or 0) + 1 -%}
+    {%- if execute and (files or number > 1 or not settings().columns) -%}
+        {%- do check_columns(record_fields(fields)) -%}
+    {%- endif -%}
+    {%- do graph.update({
+        '_resequencer_ingest': {'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}
+    }) if execute -%}
+    {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none, 'clock_us': clock_us}) -%}
+{%- endmacro %}
+
+{% macro landing_records(landing, files, with_values=false) -%}
+    {#-
+        The records of the new files. Rows of a table also have cursor and kind (table_records).
+          file_path, place  place ascends along the file
+          raw_record        the record's text
+          record_json       the record as a JSON object, where raw_record is not that itself
+          fault             what a reader has found wrong with it, with the file and the line
+          is_readable       false if the fault is certain; else the decoder still tries the record
+          line              its line, or null if only counting the records of its file would show it
+    -#}
+    {%- set no_fault = 'cast(null as string) as fault, true as is_readable' -%}
+    {%- set no_line = ', cast(null as bigint) as line' -%}
+    {%- if landing.format == 'table' -%}
+        {%- do return('select *, ' ~ no_fault ~ no_line ~ ' from (' ~ table_records(landing, files) ~ ') as rows_') -%}
+    {%- elif not files or landing.format in ['kafka', 'parquet', 'avro'] -%}
+        {%- set records = no_records() if not files else kafka_records(landing, files) if landing.format == 'kafka'
+            else columnar_records(landing, files, with_values) -%}
+        {%- do return('select *, ' ~ no_fault ~ no_line ~ ' from (' ~ records ~ ') as rows_') -%}
+    {%- endif -%}
+    {#- SQL cannot tell a truncated file from one whose checksum has failed, so it takes no line of either. -#}
+    {%- set by_sql = files | selectattr('reader', 'eq', 'sql') | selectattr('is_readable') | list -%}
+    {%- set by_python = files | selectattr('reader', 'eq', 'python') | list -%}
+    {%- set parts = [] -%}
+    {%- if by_sql and landing.format == 'csv' -%}
+        {%- do parts.extend(csv_records(landing, by_sql)) -%}
+    {%- elif by_sql -%}
+        {#- Lines cannot be counted once they are split. -#}
+        {%- set clean = by_sql | selectattr('plan') | selectattr('plan.state.first_line') | list if landing.records is not none else [] -%}
+        {%- set line = no_line if not clean else ', case when file_path in (' ~ file_paths(clean) ~ ')'
+            ~ ' then cast(row_number() over (partition by file_path order by place) as bigint) end as line' -%}
+        {#- In a dump of a topic, the line null is a tombstone. -#}
+        {%- do parts.append(
+            'select file_path, place, value as raw_record, cast(null as string) as record_json, ' ~ no_fault ~ line ~ ' from ('
+            ~ text_lines(landing, by_sql) ~ ') as lines'
+            ~ " where trim(both ' \t' from value) not in (''" ~ (", 'null'" if landing.format == 'json') ~ ')'
+        ) -%}
+    {%- endif -%}
+    {%- do parts.append('select * from ' ~ by_python[0].view ~ ' where file_path in (' ~ file_paths(by_python) ~ ')') if by_python -%}
+    {%- do return(_split_records(landing, parts | join('\nunion all\n')) if parts else landing_records(landing, [])) -%}
+{%- endmacro %}
+
+{% macro landing_files_relation(files) -%}
+    {#-
+        The files as a relation: file_number, file_path, file_size (bytes), file_modified_us (since 1970), is_readable, and:
+          next         where reading continues in a partition of Kafka or of a table
+          first_place  above the places of earlier reads of the file, because a message's uid is made of file and place
+          is_untimed   its records arrive at its modification time
+          read_state   how far it has been read, as JSON
+    -#}
+    {%- set rows = [] -%}
+    {%- for file in files -%}
+        {%- do rows.append([
+            file.number, sql_text(file.path), file.size, file.modified_us, file.is_readable | lower,
+            'null' if file.next | default(none) is none else file.next,
+            (2 * file.known.versions - 1) * 2 ** 32 if file.get('known') is mapping and file.known.versions else 0,
+            file.get('is_untimed', false) | lower, sql_text(tojson(file.plan.state)) if file.get('plan') else 'null',
+        ] | join(', ')) -%}
+    {%- endfor -%}
+    select
+        cast(col1 as int) as file_number,
+        cast(col2 as string) as file_path,
+        cast(col3 as bigint) as file_size,
+        cast(col4 as bigint) as file_modified_us,
+        col5 as is_readable,
+        cast(col6 as bigint) as next,
+        cast(col7 as bigint) as first_place,
+        col8 as is_untimed,
+        cast(col9 as string) as read_state
+    from values ({{ rows | join('),\n        (') or 'null, null, null, null, true, null, null, false, null' }})
+    {{ 'where false' if not files }}
+{%- endmacro %}
+
+{% macro no_records() -%}
+    select
+        cast(null as string) as file_path,
+        cast(null as bigint) as place,
+        cast(null as string) as raw_record,
+        cast(null as string) as record_json
+    where false
+{%- endmacro %}
+
+{% macro file_paths(files) -%}
+    {%- set paths = [] -%}
+    {%- for file in files -%}{%- do paths.append(sql_text(file.path)) -%}{%- endfor -%}
+    {%- do return(paths | join(', ')) -%}
+{%- endmacro %}
+
+{% macro _split_records(landing, records) -%}
+    {#-
+        A query like landing_records, with each record split by resequencer__landing.records. A record stays whole if the expression gives
+        null or causes a Spark error. Places are counted again along the file.
+    -#}
+    {%- if landing.records is none -%}
+        {%- do return(records) -%}
+    {%- endif -%}
+    {%- set found = 'from_json(' ~ try_as_string('to_json(' ~ landing.records ~ ')') ~ ", 'array<string>')" -%}
+    select * from (
+        select
+            file_path,
+            cast(row_number() over (partition by file_path order by place, ordinal) as bigint) as place,
+            piece as raw_record,
+            record_json,
+            fault,
+            is_readable,
+            line
+        from (select *, raw_record as value from ({{ records }}) as records) as whole
+        lateral view posexplode(coalesce(case when is_readable and length(value) > 0 then {{ found }} end, array(value))) pieces as ordinal, piece
+    ) as split
+    where trim(both ' \t' from raw_record) <> ''
+{%- endmacro %}
+
+{% macro record_estimate(files) -%}
+    {#- Estimates the number of records in files at one per 200 bytes. For the partitions of a table, the count is known. -#}
+    {%- set counts = files | selectattr('count', 'defined') | map(attribute='count') | list -%}
+    {%- do return(counts | sum if counts else files | map(attribute='size') | map('int') | sum // 200) -%}
+{%- endmacro %}
+
+{% macro _ingest_clock() -%}
+    {#- The ingest time of this run in microseconds since 1970: resequencer__as_of if that is a time, or else now. -#}
+    {%- set as_of = settings().as_of -%}
+    {%- set moment = 'current_timestamp()' if as_of in ['now', 'newest'] else as_utc_timestamp(sql_text(as_of)) -%}
+    {%- do return(run_query('select cast(unix_micros(' ~ moment ~ ') as string)').rows[0][0] | int) -%}
+{%- endmacro %}
+
+{% macro mark_ingest_committed() -%}
+    {#-
+        The number of the newest ingest after the commit of resequencer__arrivals, or none. From here on, the invocation knows its fields
+        (plan_ingest) and need not query the table for them (known_fields).
+    -#}
+    {%- set ingest = graph.get('_resequencer_ingest', {}) if execute else {} -%}
+    {%- do ingest.update({'committed_by': invocation_id}) -%}
+    {%- do return(ingest.get('number')) -%}
+{%- endmacro %}
+
+{% macro log_ingest() -%}
+    {#- Logs how many records resequencer__arrivals has loaded (post-hook). They are counted only if the line is logged. -#}
+    {%- set ingest = graph.get('_resequencer_ingest', {}) if execute else {} -%}
+    {%- if ingest.get('has_files') -%}
+        {%- set counted = 'select count(*) from ' ~ this ~ " where kind = 'record' and ingest_batch = " ~ ingest.number -%}
+        {%- do log_progress('{:,} records loaded'.format(run_query(counted).rows[0][0] | int) if is_long_run() else '') -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro known_fields(arrivals) -%}
+    {#- The fields that records are decoded with: those known so far for landed records, or the columns of the relation. -#}
+    {%- if not execute -%}
+        {%- do return({}) -%}
+    {%- endif -%}
+    {%- set ingest = graph.get('_resequencer_ingest', {}) -%}
+    {%- if ingest.get('committed_by') == invocation_id -%}
+        {%- do return(resolve_field_types(record_fields(ingest.fields))) -%}
+    {%- endif -%}
+    {%- set table = load_relation(arrivals) if arrivals is not none else none -%}
+    {%- do return(resolve_field_types(record_fields(_ingested_fields(table, max_partition_value(table, 'ingest_batch'))))) -%}
+{%- endmacro %}
+
+{% macro _ingested_fields(arrivals, ingest) -%}
+    {#- The fields that all ingests up to the newest have inferred, from its last manifest row: {name: type}. -#}
+    {%- if ingest is none -%}
+        {%- do return({}) -%}
+    {%- endif -%}
+    {%- set newest = run_query(
+        'select max_by(record_schema, intake) from ' ~ arrivals ~ " where kind = 'file' and ingest_batch = " ~ ingest
+    ) -%}
+    {%- do return(fromjson(newest.rows[0][0] or '{}')) -%}
+{%- endmacro %}

@@ -1,0 +1,76 @@
+{% macro check_landing(landing, model) -%}
+    {#-
+        Stops the run if a place for files cannot be listed. A place in which Spark finds no path is fine once the manifest
+        in `model` has a file from there. Before that, the path may be mistyped: a folder is an error, and a glob is a warning.
+    -#}
+    {%- for name, value in lowercase_options(landing).items()
+        if name in ['encoding', 'charset'] and has_python() and not adapter.is_encoding(value) -%}
+        {%- do setting_error(
+            landing.setting ~ '.options.' ~ name,
+            'is ' ~ value | tojson,
+            'use the name of an encoding, such as UTF-8, UTF-16 or windows-1252'
+        ) -%}
+    {%- endfor -%}
+    {%- set place = landing_place(landing) -%}
+    {#- Spark replaces the variable. The bundled adapter gives its own Java a locale. -#}
+    {%- if place.folder.scheme == 'file' and not place.obstacles
+        and run_query("select '${system:sun.jnu.encoding}'").rows[0][0] == 'ANSI_X3.4-1968' -%}
+        {%- do exceptions.warn(
+            landing.setting ~ ': Java has no locale, so it skips files whose names are not ASCII. Start Spark with LC_ALL=C.UTF-8.'
+        ) -%}
+    {%- endif -%}
+    {#- Spark lists all files to check the options. A readable folder without options needs no check. -#}
+    {%- set is_plain = place.folder.scheme == 'file' and not place.is_glob and not landing.options -%}
+    {%- if is_plain and has_python() and adapter.is_local_folder(place.folder.path) -%}
+        {%- do return(none) -%}
+    {%- endif -%}
+    {%- if listing_rows(landing, place, 'select 1 as listed from (' ~ landing_listing(landing, place) ~ ') limit 0') is none -%}
+        {%- set manifest = model_relation(model) -%}
+        {%- set has_read = manifest is not none and run_query(
+            'select 1 from ' ~ manifest ~ " where kind = 'file' and " ~ decoded_path('file_path')
+            ~ ' rlike ' ~ sql_text(modules.re.escape(place.folder.path) ~ place.glob ~ '(?:/|$)') ~ ' limit 1'
+        ).rows -%}
+        {%- if not has_read and place.is_glob -%}
+            {%- do exceptions.warn(
+                landing.setting ~ '.path is ' ~ landing.path
+                ~ ', which matches nothing, and no file has been read from there yet. Check the path.'
+            ) -%}
+        {%- elif not has_read and not place.obstacles.get('detour') -%}
+            {%- do setting_error(
+                landing.setting, 'cannot be read: ' ~ landing.path ~ ' does not exist', 'use an existing folder, file or glob'
+            ) -%}
+        {%- endif -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro check_records_expression(landing) -%}
+    {#- Stops the run unless resequencer__landing.records gives an array of strings from `value`. -#}
+    {%- set problem = query_error(
+        'select array_append(' ~ landing.records ~ ", 'text') from (select cast(null as string) as value)"
+    ) if landing.records is not none else none -%}
+    {%- if problem is not none -%}
+        {%- do setting_error(
+            landing.setting ~ '.records',
+            'is ' ~ var('resequencer__landing').records ~ ': ' ~ problem,
+            "use a SQL expression that splits value into an array of strings, such as {{ hl7_messages('value') }}"
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro check_input(input) -%}
+    {#- Checks that Spark can read an input (input_setting), and that the input has the required columns. -#}
+    {%- if input.relation is none -%}
+        {%- do check_landing(input, 'resequencer__inputs') -%}
+    {%- else -%}
+        {%- set wanted = ['message_id', 'outcome', 'at'] if input.setting == 'resequencer__deliveries'
+            else ['action_id', 'action', 'ruleset', 'sequence_id', 'at'] -%}
+        {%- set problem = query_error('select `' ~ wanted | join('`, `') ~ '` from ' ~ input.relation) -%}
+        {%- if problem is not none -%}
+            {%- do setting_error(
+                input.setting ~ '.relation',
+                'cannot be read: ' ~ problem,
+                'use an existing table or view with the columns ' ~ wanted | join(', ')
+            ) -%}
+        {%- endif -%}
+    {%- endif -%}
+{%- endmacro %}

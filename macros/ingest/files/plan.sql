@@ -1,0 +1,128 @@
+{% macro choose_file_readers(landing, files, manifest=none, clock_us=0) -%}
+    {#-
+        The files to load now, each with its reader. Without Python, and for large remote files, the reader is always SQL.
+          reader  sql, python, or nobody if a changed file has no new record
+          plan    the result of Python's survey (python/resequencer/reading/survey.py), or an empty mapping
+          view    the temporary view with the records that Python reads
+    -#}
+    {%- set surveyed, kept, told = [], [], {} -%}
+    {%- set now_us = modules.datetime.datetime.now().timestamp() * 10 ** 6 -%}
+    {%- for file in files -%}
+        {%- set before = fromjson(file.known.state) if file.known and file.known.get('state') else none -%}
+        {#- A fixed clock before the file's time would never get an hour past it. -#}
+        {%- set age_us = (clock_us if clock_us >= file.modified_us | int else now_us) - file.modified_us | int -%}
+        {%- set may_wait = age_us < 3600 * 10 ** 6 -%}
+        {%- set is_surveyed = has_python() and (file.place.folder.scheme == 'file' or file.size | int <= 128 * 1024 * 1024) -%}
+        {%- if file.known and not before -%}
+            {%- do kept.append(dict(file, reader='nobody', plan={})) -%}
+            {%- do told.setdefault('moved_unchecked', []).append(file.path) -%}
+        {%- elif before and not file.known.is_moved and (not is_surveyed or (file.known.is_same and may_wait)) -%}
+            {%- do told.setdefault('waiting' if is_surveyed else 'changed', []).append(file.path) -%}
+        {%- elif is_surveyed -%}
+            {%- do surveyed.append(dict(file, before=_with_stored_count(landing, manifest, file, before), may_wait=may_wait)) -%}
+        {%- else -%}
+            {%- do kept.append(dict(file, reader='sql', plan={})) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- set reader = _reader_settings(landing) if surveyed else none -%}
+    {%- set plans = adapter.survey_files(reader, surveyed, _remote_file_contents(landing, surveyed, skips_faulty=true)) if surveyed else {} -%}
+    {%- set by_schema = {} -%}
+    {%- for file in surveyed -%}
+        {%- set plan = plans.get(file.path) -%}
+        {%- if plan is none -%}
+            {%- do told.setdefault('unavailable', []).append(file.path) -%}
+        {%- elif file.known and file.known.is_same and plan.reader == 'nobody' and plan.state.waits -%}
+            {%- do told.setdefault('truncated', []).append(file.path) -%}
+        {%- else -%}
+            {%- do file.update({'reader': plan.reader, 'plan': plan}) -%}
+            {%- do kept.append(file) -%}
+            {%- set is_moved = file.known and file.known.is_moved -%}
+            {%- do by_schema.setdefault(plan.schema, []).append(file) if plan.reader == 'python' -%}
+            {%- do told.setdefault('waiting', []).append(file.path) if plan.state.waits -%}
+            {%- do told.setdefault('replaced', []).append(file.path) if plan.is_replaced and not is_moved -%}
+            {%- do told.setdefault('moved', []).append(file.path) if is_moved and not plan.is_replaced -%}
+            {%- do told.setdefault('continued', []).append(file.path) if plan.is_continued -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- if kept | selectattr('reader', 'eq', 'sql') | list | length < files | length -%}
+        {%- do files[0].place.update({'has_others': true}) -%}
+    {%- endif -%}
+    {%- for group in by_schema.values() -%}
+        {%- set view = 'records_' ~ loop.index ~ '_of_' ~ landing.setting -%}
+        {%- do adapter.read_files(view, reader, group, _remote_file_contents(landing, group)) -%}
+        {%- for file in group -%}{%- do file.update({'view': view}) -%}{%- endfor -%}
+    {%- endfor -%}
+    {%- for reason, paths in told.items() -%}{%- do warn_of_unread_files(landing, reason, paths) -%}{%- endfor -%}
+    {%- do return(kept | sort(attribute='path', case_sensitive=true)) -%}
+{%- endmacro %}
+
+{% macro _reader_settings(landing) -%}
+    {#- The settings of the Python readers (python/resequencer/reading/model.py). -#}
+    {%- set options = lowercase_options(landing) -%}
+    {%- if landing.format == 'parquet' -%}
+        {%- do options.update({'nanosaslong': spark_conf('spark.sql.legacy.parquet.nanosAsLong') or 'false'}) -%}
+    {%- endif -%}
+    {%- if landing.setting == 'resequencer__landing' -%}
+        {%- set unmapped = canonical_columns() | reject('in', settings().columns) | list -%}
+        {%- set mapped = mapped_field_names() + (['_raw'] if modules.re.search('\\b_raw\\b', settings().columns.values() | join(' ')) else []) -%}
+    {%- else -%}
+        {%- set unmapped, mapped = row_fields()[input_row_name()] | map('replace', '`', '') | list, [] -%}
+    {%- endif -%}
+    {%- do return({
+        'format': landing.format, 'options': options, 'unmapped': unmapped, 'mapped': mapped,
+        'declared': schema_fields(landing.schema) | list if landing.schema is not none else [],
+        'splits': landing.records is not none, 'max_record_size': landing.max_record_size, 'follows': not landing.read_once,
+    }) -%}
+{%- endmacro %}
+
+{% macro _remote_file_contents(landing, files, skips_faulty=false) -%}
+    {#- A query of file_path and content of remote files, which Python cannot open itself. None for local files. -#}
+    {%- if files[0].place.folder.scheme == 'file' -%}
+        {%- do return(none) -%}
+    {%- endif -%}
+    {%- set reading = dict(landing, options=dict(landing.options, ignoreCorruptFiles=skips_faulty)) -%}
+    {%- do return(
+        'select _metadata.file_path as file_path, content from ' ~ landing_relation('binaryFile', reading, files)
+        ~ ' where _metadata.file_path in (' ~ file_paths(files) ~ ')'
+    ) -%}
+{%- endmacro %}
+
+{% macro _with_stored_count(landing, manifest, file, state) -%}
+    {#- A file's state, with the number of records that are really stored. Spark also reads lines that were appended after the survey. -#}
+    {%- if not state or not state.is_read_by_sql or landing.records is not none or file.size | int <= state.size -%}
+        {%- do return(state) -%}
+    {%- endif -%}
+    {%- set stored = run_query(
+        'select count(*) from ' ~ manifest ~ " where kind = 'record' and intake = " ~ file.known.intake
+    ).rows[0][0] | int -%}
+    {%- do return(dict(state, count=[state['count'], stored] | max)) -%}
+{%- endmacro %}
+
+{% macro mark_untimed_files(landing, files) -%}
+    {#-
+        Sets is_untimed on the files in which no record has arrived_at, unless that column is mapped. Their records arrive with the file.
+    -#}
+    {%- set doubtful = {} -%}
+    {%- for file in files if 'arrived_at' not in settings().columns and file.reader != 'nobody' and not file.plan.get('has_time') -%}
+        {%- do doubtful.update({file.path: file}) -%}
+    {%- endfor -%}
+    {%- set untimed = doubtful | list -%}
+    {%- if doubtful and landing.format != 'text' -%}
+        {%- set query -%}
+            select file_path
+            from (select file_path, make_valid_utf8(coalesce(record_json, raw_record)) as json
+                from ({{ landing_records(landing, doubtful.values() | list) }}))
+            where endswith(rtrim(json), '}')
+            group by file_path
+            having not bool_or(
+                contains(lower(json), 'arrived_at')
+                and coalesce(exists(map_entries(from_json(json, 'map<string,string>')),
+                    field -> lower(field.key) = 'arrived_at' and field.value <> ''), false)
+            )
+            order by file_path
+        {%- endset -%}
+        {%- set untimed = run_query(query).columns[0].values() | list -%}
+    {%- endif -%}
+    {%- for path in untimed -%}{%- do doubtful[path].update({'is_untimed': true}) -%}{%- endfor -%}
+    {%- do warn_of_unread_files(landing, 'untimed', untimed) if untimed -%}
+{%- endmacro %}

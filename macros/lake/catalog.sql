@@ -1,0 +1,100 @@
+{% macro register_stored_tables() -%}
+    {#-
+        Registers the Delta tables that lie in the warehouse but are missing from the catalog. That is the case when the metastore is new,
+        or when a first run was killed between its commit and the catalog entry. dbt would replace such tables with empty ones.
+    -#}
+    {%- set missing = [] -%}
+    {%- for node in graph.nodes.values() | selectattr('package_name', 'equalto', 'resequencer')
+        | selectattr('resource_type', 'equalto', 'model') -%}
+        {%- set relation = api.Relation.create(database=node.database, schema=node.schema, identifier=node.alias) -%}
+        {%- if node.config.materialized == 'incremental' and load_relation(relation) is none -%}
+            {%- do missing.append((relation, node.config.get('location_root'))) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {#- Most lakes never have this table, so it is looked for only beside another. It comes first, in case the run is killed. -#}
+    {%- if missing and load_relation(set_aside_table()) is none -%}
+        {%- do missing.insert(0, (set_aside_table(), none)) -%}
+    {%- endif -%}
+    {%- for relation, location_root in missing -%}
+        {%- set roots = [location_root] if location_root else cached('schema_folders', _schema_folders, [relation.schema]) -%}
+        {%- for root in roots if load_relation(relation) is none -%}
+            {%- do _register_table(relation, root ~ '/' ~ (relation.identifier if location_root else relation.identifier | lower)) -%}
+        {%- endfor -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _register_table(relation, folder) -%}
+    {#-
+        Registers the Delta table in a folder, if there is one. Only an answer that says "no table" counts as none: any other error stops
+        the run.
+    -#}
+    {%- set problem = query_error('select 1 from delta.`' ~ folder.replace('`', '``') ~ '`') -%}
+    {%- if problem is none -%}
+        {%- do run_query('create table if not exists ' ~ relation ~ ' using delta location ' ~ sql_text(folder)) -%}
+        {%- do adapter.cache_added(relation.incorporate(type='table', is_delta=true)) -%}
+        {%- do log(
+            'resequencer: The catalog did not list ' ~ relation ~ '. The table in ' ~ folder ~ ' is registered again, with all its rows.',
+            info=true
+        ) -%}
+    {%- elif not modules.re.match(
+        '\\[(PATH_NOT_FOUND|DELTA_PATH_DOES_NOT_EXIST|DELTA_MISSING_DELTA_TABLE|DELTA_TABLE_NOT_FOUND)\\]', problem
+    ) -%}
+        {%- do setting_error(
+            'The catalog', 'does not list ' ~ relation ~ ', and its folder ' ~ folder ~ ' cannot be read as a Delta table: ' ~ problem,
+            'restore the catalog (the metastore), or make the folder readable. Nothing has been written'
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _schema_folders(schema) -%}
+    {#-
+        The folder in which Spark creates the tables of a schema, as a list. Some catalogs report it percent-encoded and others do not, so
+        the list has both readings where they differ. It is empty if the schema does not exist: then no model of it is selected.
+    -#}
+    {%- if run_query('show schemas like ' ~ sql_text(schema)).rows -%}
+        {%- for row in run_query('describe schema ' ~ schema).rows if row[0] == 'Location' -%}
+            {%- set decoded = run_query('select ' ~ decoded_path(sql_text(row[1]))).rows[0][0] if '%' in row[1] else row[1] -%}
+            {%- do return([decoded, row[1]] | unique(case_sensitive=true) | list) -%}
+        {%- endfor -%}
+    {%- endif -%}
+    {%- do return([]) -%}
+{%- endmacro %}
+
+{% macro check_lake_location() -%}
+    {#-
+        Stops the run if a lake was copied or moved with its metastore, which still names the old folders. SQL cannot change the location
+        of a schema in Hive 2. The bundled adapter has corrected an embedded metastore by now (metastore.py).
+    -#}
+    {%- set warehouse = (spark_conf('spark.sql.warehouse.dir') or '').rstrip('/') -%}
+    {%- set table = model_relation('resequencer__ledger') or model_relation('resequencer__arrivals') -%}
+    {%- if table is not none and warehouse.startswith('file:') -%}
+        {%- set own, listed = warehouse ~ '/' ~ table.schema | lower ~ '.db', _schema_folders(table.schema) -%}
+        {%- if listed and listed[0].startswith('file:') and own.replace('///', '/') not in listed | map('replace', '///', '/')
+            and query_error('select 1 from delta.' ~ quoted_name(own ~ '/' ~ table.identifier | lower)) is none -%}
+            {%- do setting_error(
+                'The lake', 'has been copied or moved to ' ~ own ~ ', but its catalog still names ' ~ listed[0],
+                'call resequencer status --target embedded once, which corrects the catalog. Or remove the metastore\'s folder from the'
+                ' copy, and the next run registers the tables again. Nothing has been written'
+            ) -%}
+        {%- endif -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro check_no_table_lost(ledger, last) -%}
+    {#-
+        Stops the run if the ledger has read from a table that is in neither the catalog nor the warehouse. A new table would count its
+        ingests or batches from 1, and the ledger would skip them as already read. A full refresh builds the MessageBox again.
+    -#}
+    {%- for name, read_to in {
+        'resequencer__arrivals': last.arrivals_to,
+        'resequencer__inputs': last.inputs_to,
+        'resequencer__messagebox': none if flags.FULL_REFRESH else last.routed_to,
+    }.items() -%}
+        {%- if read_to is not none and 'model.resequencer.' ~ name in graph.nodes and model_relation(name) is none -%}
+            {%- do setting_error(
+                'The catalog', 'does not list ' ~ name ~ ', and the warehouse has no such table, but ' ~ ledger ~ ' has read from it',
+                'restore that table. To start again without it, drop the ledger and delete its folder. Nothing has been written'
+            ) -%}
+        {%- endif -%}
+    {%- endfor -%}
+{%- endmacro %}

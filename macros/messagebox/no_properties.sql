@@ -1,4 +1,0 @@
-{% macro no_properties() -%}
-    {#- SQL for an empty map of strings. -#}
-    {%- do return('cast(map() as map<string, string>)') -%}
-{%- endmacro %}

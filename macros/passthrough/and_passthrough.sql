@@ -1,3 +1,0 @@
-{% macro and_passthrough(item='passthrough') -%}
-    {%- do return(',\n        ' ~ item if passthrough_columns() else '') -%}
-{%- endmacro %}

@@ -1,0 +1,52 @@
+version: 2
+
+macros:
+  - name: explain_match
+    description: >
+      A query for `dbt show --inline` that explains why a message matches the current subscriptions or not. It has one row per predicate,
+      with its result. A subscription matches if all predicates of one group are true. `match: all` is one true row, and `match: unrouted`
+      one row with a null result.
+    arguments:
+      - name: message_id
+        type: string
+        description: "Id of the message."
+      - name: subscription
+        type: string
+        description: "Name of the subscription; none: all of them."
+  - name: message_hops
+    description: >
+      A query for dbt show --inline that traces a message. It has one row per hop, in order: when it landed, arrived, was decided and was
+      delivered.
+    arguments:
+      - name: message_id
+        type: string
+        description: "Its id."
+      - name: ruleset
+        type: optional[string]
+        description: The ruleset, if several messages have the id. None matches any.
+      - name: sequence
+        type: optional[string]
+        description: The sequence, if several messages have the id. None matches any.
+  - name: resequencer_summary
+    description: "Operation: prints arrivals, outlets, and incomplete sequences with their first missing range (dbt run-operation resequencer_summary). It reads every outlet."
+  - name: why
+    description: "Operation (resequencer why MESSAGE): prints where one message is and why, what it waits for, its hops, and what comes before and after it."
+    arguments:
+      - name: message_id
+        type: string
+        description: "Its id."
+      - name: ruleset
+        type: optional[string]
+        description: The ruleset, if several messages have the id. None matches any.
+      - name: sequence
+        type: optional[string]
+        description: The sequence, if several messages have the id. None matches any.
+  - name: new_batches
+    description: >
+      A condition on batch_id that selects the outlet rows that your incremental model has not read yet. It selects all rows in the model's
+      first run and with --full-refresh. The model must keep the column batch_id. It raises an error if the ledger has been rebuilt since,
+      because the read position is then unknown.
+    arguments:
+      - name: relation
+        type: relation
+        description: "The outlet, such as ref('resequencer', 'resequencer__released')."

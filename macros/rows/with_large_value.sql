@@ -1,7 +1,0 @@
-{% macro with_large_value(name, value, result) -%}
-    {#-
-        Like with_value, but without copying the result. Spark makes a deep copy of what `transform` or a step of `aggregate` returns.
-        It copies neither the start value of `aggregate` nor the result of its last lambda.
-    -#}
-    aggregate(array(), {{ value }}, ({{ name }}, unused) -> {{ name }}, {{ name }} -> {{ result }})
-{%- endmacro %}

@@ -1,3 +1,0 @@
-{% macro known_settings() -%}
-    {%- do return(settings_table().settings | list) -%}
-{%- endmacro %}

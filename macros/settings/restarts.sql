@@ -1,0 +1,223 @@
+{% macro restart_setting(setting, entry, key_type, is_composite, counter_count, table) -%}
+    {#-
+        The fields for senders that restart under the same id, and for other checks against earlier messages (docs/ordering-options.md):
+          restarts           whether restarts are detected (restart)
+          backward, forward  how far a number may be behind or ahead of the epoch's highest and still belong to it; none: no limit
+          silence_us, within_us, begins_by_repeat
+                             the other fields of restart
+          max_gap            how far a number may be ahead of the highest; none: no limit
+          reopen_after_us    for this time after an end, duplicates of its numbers open no epoch
+          unique_us          for this time, a repeated message_id is a duplicate
+          follows            whether the messages of a sequence are read one at a time (int_resequencer__restarts_folded)
+        `counter_count` is the number of values of a counter that wraps, or none.
+    -#}
+    {%- set fields = {
+        'restarts': false, 'backward': none, 'forward': none, 'silence_us': none, 'within_us': none, 'begins_by_repeat': false,
+        'max_gap': none, 'reopen_after_us': none, 'unique_us': none,
+    } -%}
+    {%- set reopens = entry.get('reopen') is not none and boolean_setting(setting ~ '.reopen', entry.reopen) -%}
+    {%- for name, field in {'unique_ids': 'unique_us', 'reopen_after': 'reopen_after_us'}.items() if entry.get(name) is not none -%}
+        {%- do fields.update({field: duration_us(setting ~ '.' ~ name, entry[name])}) -%}
+        {%- if fields[field] == 0 -%}
+            {%- do setting_error(setting ~ '.' ~ name, 'is 0, so it would have no effect', 'use a duration such as 10m, or remove it') -%}
+        {%- endif -%}
+        {%- if var('resequencer__retain', none) is not none
+            and fields[field] > duration_us('resequencer__retain', var('resequencer__retain')) -%}
+            {%- do setting_error(
+                setting ~ '.' ~ name,
+                'is ' ~ entry[name] ~ ', which is longer than resequencer__retain (' ~ var('resequencer__retain') ~ ')',
+                'use a shorter duration, or increase resequencer__retain'
+            ) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- if entry.get('unique_ids') is not none and (entry.get('type') == 'claim' or entry.get('id') is not none) -%}
+        {%- do setting_error(
+            setting ~ '.unique_ids',
+            'is set together with ' ~ ('type: claim' if entry.get('type') == 'claim' else 'id')
+            ~ ', which lets several messages share one id',
+            'remove it, or stop using claims'
+        ) -%}
+    {%- endif -%}
+    {%- if fields.reopen_after_us is not none and not reopens -%}
+        {%- do setting_error(
+            setting ~ '.reopen_after',
+            'is set without reopen, so a sequence accepts no messages after its end',
+            'remove it, or set reopen: true'
+        ) -%}
+    {%- endif -%}
+    {%- if entry.get('max_gap') is not none -%}
+        {%- do fields.update({'max_gap': integer_setting(setting ~ '.max_gap', entry.max_gap, table.ruleset.max_gap)}) -%}
+    {%- endif -%}
+    {%- set restart = entry.get('restart') -%}
+    {%- if restart is not none -%}
+        {%- if restart is not mapping or not restart -%}
+            {%- do setting_error(
+                setting ~ '.restart', 'is not a mapping', 'describe how to detect a restart, such as {backward: 100} or {silence: 10m}'
+            ) -%}
+        {%- endif -%}
+        {%- for name in restart if name not in table.restart -%}
+            {%- do unknown_name_error(setting ~ '.restart', name, table.restart | list) -%}
+        {%- endfor -%}
+        {%- for name in ['backward', 'forward'] if restart.get(name) is not none -%}
+            {%- do fields.update({name: integer_setting(setting ~ '.restart.' ~ name, restart[name], table.restart[name])}) -%}
+        {%- endfor -%}
+        {%- for name in ['silence', 'within'] if restart.get(name) is not none -%}
+            {%- do fields.update({name ~ '_us': duration_us(setting ~ '.restart.' ~ name, restart[name])}) -%}
+            {%- if fields[name ~ '_us'] == 0 -%}
+                {%- do setting_error(
+                    setting ~ '.restart.' ~ name, 'is 0, so it would have no effect', 'use a duration such as 10m, or remove it'
+                ) -%}
+            {%- endif -%}
+        {%- endfor -%}
+        {%- if restart.get('repeat') is not none -%}
+            {%- do fields.update({'begins_by_repeat': boolean_setting(setting ~ '.restart.repeat', restart.repeat)}) -%}
+        {%- endif -%}
+        {%- do fields.update({
+            'restarts': fields.begins_by_repeat or [fields.backward, fields.forward, fields.silence_us] | reject('none') | list | length > 0
+        }) -%}
+        {%- if not fields.restarts -%}
+            {%- do setting_error(
+                setting ~ '.restart',
+                'has no field that detects a restart',
+                'add backward, forward, silence or repeat, or remove restart'
+            ) -%}
+        {%- endif -%}
+        {%- if fields.within_us is not none and counter_count is none and fields.backward is none and fields.forward is none -%}
+            {%- do setting_error(
+                setting ~ '.restart.within',
+                'is set, but silence and repeat do not wait for confirmation',
+                'remove it, or set backward or forward'
+            ) -%}
+        {%- endif -%}
+        {%- if fields.forward is not none and fields.max_gap is not none and fields.forward != fields.max_gap -%}
+            {%- do setting_error(
+                setting ~ '.restart.forward',
+                'is ' ~ fields.forward ~ ' and max_gap ' ~ fields.max_gap,
+                'use the same value as max_gap, or remove one of the two'
+            ) -%}
+        {%- endif -%}
+    {%- endif -%}
+    {%- for field in ['restart', 'max_gap', 'reopen_after'] if entry.get(field) is not none -%}
+        {%- if key_type != 'sequence' or entry.get('session_timeout') is not none -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'),
+                'remove it, because only key_type sequence without session_timeout compares a number with earlier ones'
+            ) -%}
+        {%- endif -%}
+        {%- if is_composite -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field, 'is set together with a key of two parts', 'remove it, or use a key of one part'
+            ) -%}
+        {%- endif -%}
+        {%- for other in ['partial_after', 'start_after'] if entry.get(other) is not none -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set together with ' ~ other ~ ', which would delay a message that opens an epoch',
+                'remove it, or remove ' ~ other
+            ) -%}
+        {%- endfor -%}
+        {%- if entry.get('duplicates') == 'replace' -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set together with duplicates: replace, which can replace a message after its number was compared',
+                'remove it, or set duplicates: bypass'
+            ) -%}
+        {%- endif -%}
+        {%- if entry.get('session_size') is not none -%}
+            {%- do setting_error(
+                setting ~ '.' ~ field,
+                'is set together with session_size, which would make the end of an epoch depend on when runs happen',
+                'remove it, or remove session_size'
+            ) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- set unlike = {
+        'heartbeat': (entry.get('heartbeat') is not none, 'which could release a message after the next epoch has started'),
+        'on_gap: stand_in': (entry.get('on_gap') == 'stand_in', 'which can suspend a sequence'),
+        'on_failure: terminate': (entry.get('on_failure') == 'terminate', 'but the epoch of a message must not depend on a delivery'),
+        'bake_time: auto': (entry.get('bake_time') == 'auto', 'which could change the bake time while a number waits for confirmation'),
+    } -%}
+    {%- for name, why in unlike.items() if fields.restarts and why[0] -%}
+        {%- do setting_error(
+            setting ~ '.restart', 'is set together with ' ~ name ~ ', ' ~ why[1], 'remove it, or remove ' ~ name
+        ) -%}
+    {%- endfor -%}
+
+    {%- if fields.max_gap is not none and entry.get('bake_time') == 'auto' -%}
+        {%- do setting_error(
+            setting ~ '.max_gap',
+            'is set together with ' ~ 'bake_time: auto, ' ~ unlike['bake_time: auto'][1],
+            'remove it, or set bake_time to a duration'
+        ) -%}
+    {%- endif -%}
+    {%- if fields.max_gap is not none and entry.get('on_gap') == 'stand_in' and entry.get('expire_after') is not none -%}
+        {%- do setting_error(
+            setting ~ '.max_gap',
+            'is set together with on_gap: stand_in and expire_after, so a run cannot tell whether a gap keeps'
+            ' the sequence from expiring',
+            'remove one of the three'
+        ) -%}
+    {%- endif -%}
+    {%- for field,
+        distance in {'max_gap': fields.max_gap, 'restart.forward': fields.forward}.items()
+        if distance is not none and distance < entry.get('step', 1) | int(1) -%}
+        {%- do setting_error(
+            setting ~ '.' ~ field,
+            'is ' ~ distance ~ ', less than step (' ~ entry.step ~ '), so no number could follow another',
+            'use a value of at least step, because it is a difference between two numbers'
+        ) -%}
+    {%- endfor -%}
+
+    {#- For a counter that wraps, the default is half the range in each direction. -#}
+    {%- if counter_count is not none and (fields.restarts or fields.max_gap is not none) -%}
+        {%- set half = counter_count // 2 -%}
+        {%- if fields.forward is none -%}
+            {%- do fields.update({'forward': [half, fields.max_gap or 0] | max}) -%}
+        {%- endif -%}
+        {%- if fields.backward is none -%}
+            {%- do fields.update({'backward': [half, counter_count - fields.forward] | min}) -%}
+        {%- endif -%}
+        {%- if fields.backward < 0 or fields.backward + fields.forward > counter_count -%}
+            {%- set of = 'restart' if fields.restarts else 'max_gap' -%}
+            {%- do setting_error(
+                setting ~ '.' ~ of,
+                'accepts numbers up to ' ~ fields.forward ~ ' ahead and ' ~ [fields.backward, 0] | max ~ ' behind, more than the '
+                ~ counter_count ~ ' numbers of the counter',
+                'use smaller values. The default is half the range in each direction'
+            ) -%}
+        {%- endif -%}
+    {%- endif -%}
+    {%- if fields.within_us is not none and counter_count is not none and fields.backward + fields.forward > counter_count - 2 -%}
+        {%- do setting_error(
+            setting ~ '.restart.within',
+            'is set, but of the ' ~ counter_count ~ ' numbers of the counter, up to ' ~ fields.forward ~ ' ahead and ' ~ fields.backward
+            ~ ' behind belong to the same epoch, so none waits for confirmation',
+            'remove it, or lower backward or forward'
+        ) -%}
+    {%- endif -%}
+    {%- set is_compared = fields.restarts or fields.max_gap is not none or fields.reopen_after_us is not none -%}
+    {%- set goes_by_itself = entry.get('duplicates') == 'replace' or entry.get('partial_after') is not none
+        or entry.get('start_after') is not none -%}
+    {#- With span_to and previous no action ends an epoch (int_resequencer__close_and_reset_actions). -#}
+    {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
+    {%- if counter_count is not none and reopens and goes_by_itself -%}
+        {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}
+        {%- do setting_error(
+            setting ~ '.wrap_at',
+            'is set together with reopen and ' ~ field ~ ', but a counter that wraps and reopens is read one message at a time, which '
+            ~ field ~ ' does not support',
+            'remove it, or remove reopen or ' ~ field
+        ) -%}
+    {%- endif -%}
+    {%- do fields.update({
+        'follows': key_type == 'sequence' and (
+            is_compared or (is_linked and reopens)
+            or (
+                counter_count is not none and not goes_by_itself and not is_linked
+                and (reopens or var('resequencer__actions', none) is not none)
+            )
+        ),
+    }) -%}
+    {%- do return(fields) -%}
+{%- endmacro %}

@@ -1,0 +1,55 @@
+{% macro sql_text(value) -%}
+    {#- A Spark SQL literal for any text. Nothing in the text is ever executed. -#}
+    {%- if value is none -%}
+        {%- do return('cast(null as string)') -%}
+    {%- endif -%}
+    {#- Spark replaces ${name} with a setting or an environment variable, even inside a literal. -#}
+    {%- do return("'" ~ (value | string).replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') ~ "'") -%}
+{%- endmacro %}
+
+{% macro sql_texts(values) -%}
+    {#- Texts as a list of SQL literals in parentheses, for `in`. -#}
+    {%- set literals = [] -%}
+    {%- for value in values -%}{%- do literals.append(sql_text(value)) -%}{%- endfor -%}
+    {%- do return('(' ~ literals | join(', ') ~ ')') -%}
+{%- endmacro %}
+
+{% macro quoted_name(name) -%}
+    {#- Quotes any name for Spark SQL. -#}
+    {%- do return('`' ~ name.replace('`', '``') ~ '`') -%}
+{%- endmacro %}
+
+{% macro string_literal_pattern() -%}
+    {#- A Python regular expression for a Spark SQL string literal: 'it\'s', "so", r'raw\'. -#}
+    {%- do return("(?<!\\w)[rR](?:'[^']*'|\"[^\"]*\")|'(?:[^'\\\\]|\\\\.)*'|\"(?:[^\"\\\\]|\\\\.)*\"") -%}
+{%- endmacro %}
+
+{% macro identifier_pattern() -%}
+    {#- The pattern of a name in Spark SQL, quoted or not. -#}
+    {%- do return('(?:`(?:[^`]|``)+`|[A-Za-z_]\\w*)') -%}
+{%- endmacro %}
+
+{% macro without_comments(expression) -%}
+    {#- Removes the comments from a Spark SQL expression, because their quotes, commas and brackets would confuse parsing. -#}
+    {%- set kept = [] -%}
+    {%- for token in modules.re.findall(
+        '(?s)' ~ string_literal_pattern() ~ '|`(?:[^`]|``)*`|--[^\n]*|/\\*.*?\\*/|[^\'"`/\\-rR]+|.', expression | string
+    ) -%}
+        {%- do kept.append(' ' if token.startswith(('--', '/*')) else token) -%}
+    {%- endfor -%}
+    {%- do return(kept | join) -%}
+{%- endmacro %}
+
+{% macro printable(text) -%}
+    {#- A text with its control characters escaped, so that no message can drive the terminal. -#}
+    {%- set parts = [] -%}
+    {%- for part in modules.re.split('([\\x00-\\x1f\\x7f-\\x9f\\u2028\\u2029])', text | string) -%}
+        {%- do parts.append(part if loop.index is odd else part.encode('unicode_escape').decode()) -%}
+    {%- endfor -%}
+    {%- do return(parts | join) -%}
+{%- endmacro %}
+
+{% macro decoded_path(path) -%}
+    {#- SQL that undoes the percent encoding of a path, as Spark reports it. A plus stays a plus. -#}
+    coalesce(try_url_decode(replace({{ path }}, '+', '%2B')), {{ path }})
+{%- endmacro %}
