@@ -15,8 +15,8 @@
 {% macro with_json_fields(text, result) -%}
     {#-
         SQL for `result`, a string computed from `_json`. `_json` is the fields of a JSON object as a map<string,string>, or null unless the
-        text is exactly one object. Spark's reader would turn 4.20 into 4.2, so numbers are first marked and quoted; `with_original_numbers` removes the
-        marks. A text that already contains the mark, a private-use character, is read without marking.
+        text is exactly one object. Spark's reader would turn 4.20 into 4.2, so numbers are first marked and quoted; `with_original_numbers`
+        removes the marks. A text that already contains the mark, a private-use character, is read without marking.
     -#}
     {#- The text is wrapped in brackets, because Spark ignores text after an object. -#}
     {%- set read = "from_json(concat('[', " ~ with_quoted_numbers('_text') ~ ", ',{}]'), 'array<map<string,string>>')" -%}

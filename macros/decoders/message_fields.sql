@@ -1,7 +1,8 @@
 {% macro message_field(names, places=[]) -%}
     {#-
-        SQL for the first non-null field with one of the names, in `_json` (with_json_fields) or in an object nested in it. Names and places are
-        compared in lowercase without _ and -, so SequenceNumber, sequence_number and sequence-number are equal.
+        SQL for the first non-null field with one of the names, in `_json` (with_json_fields) or in the nested objects that `places` names.
+        Names and places must be given in lowercase without _ and -. Fields are compared in that form, so SequenceNumber, sequence_number
+        and sequence-number are equal.
     -#}
     {%- set maps = 'array(_json)' ~ (', ' ~ message_maps(places) if places else '') -%}
     {%- set one = 'get(filter(map_entries(_map), _entry -> _entry.value is not null and ' ~ normalized_name('_entry.key') ~ ' in '
@@ -36,8 +37,8 @@
 
 {% macro message_maps(places) -%}
     {#-
-        SQL for an array of map<string,string>: the objects, or JSON texts of objects, in the fields of `_json` (with_json_fields) that are named
-        in the places.
+        SQL for an array of map<string,string>: the objects, or JSON texts of objects, in the fields of `_json` (with_json_fields) that are
+        named in the places. Places must be given in lowercase without _ and -.
     -#}
     {%- set fields = 'filter(map_entries(_json), _entry -> ' ~ normalized_name('_entry.key') ~ ' in ' ~ sql_texts(places) ~ ')' -%}
     {%- do return(

@@ -68,7 +68,8 @@
 {% macro _with_system_properties(of_user, places, also) -%}
     {#-
         Adds the system properties that have no column, named like sys.To, to the JSON of a Service Bus message's user properties. An unset
-        one is added as empty if a user property has its name, so that no filter reads the user property instead.
+        one is added as empty if a user property has its name, so that no filter reads the user property instead. `also` maps a system
+        property to its other names.
     -#}
     {%- set names = [] -%}
     {%- for plain, property in system_properties().items() if property.column is none -%}

@@ -41,7 +41,10 @@
 {%- endmacro %}
 
 {% macro _check_xpath(path) -%}
-    {#- Stops the run if a path is not a valid XPath. Spark would otherwise report an error for every document. -#}
+    {#-
+        Stops the run if a path is not a valid XPath, or has a namespace prefix. For an invalid path, Spark would report an error for every
+        document.
+    -#}
     {%- set remedy = 'use a path such as xml(\'/Order/Header/@number\'),'
         ' xml(\'/Order/Party[@role="buyer"]/Id\') or xml(\'//Line[2]/Sku\')' -%}
     {%- if path is not string or not path.strip() -%}
@@ -59,7 +62,9 @@
 
 {% macro _is_xpath(path) -%}
     {#- Whether Spark can evaluate an XPath, tested on a document with one element. -#}
-    {%- do return(run_query('select ' ~ expression_fails("xpath_string('<a/>', " ~ sql_text(path) ~ ')')).rows[0][0] | string | lower == 'false') -%}
+    {%- do return(
+        run_query('select ' ~ expression_fails("xpath_string('<a/>', " ~ sql_text(path) ~ ')')).rows[0][0] | string | lower == 'false'
+    ) -%}
 {%- endmacro %}
 
 {% macro _xml_prolog_pattern() -%}

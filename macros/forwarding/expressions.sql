@@ -2,7 +2,7 @@
     {#-
         Translates a Service Bus expression or condition to SQL: {kind, sql}, or {kind, whole, real} for a number. The kinds are condition,
         property (a string that may hold a number), text, number, boolean, time and unknown (NULL). It uses Dijkstra's shunting yard, with
-        one stack of values and one of operators, so nesting has no limit.
+        one stack of values and one of operators, so nesting has no limit. forwarding_tokens describes `source` and `tokens`.
     -#}
     {%- set binds = {
         'or': 1, 'and': 2, 'not': 3, 'like': 4, 'not like': 4, '=': 4, '<>': 4, '!=': 4, '<': 4, '<=': 4, '>': 4, '>=': 4,
@@ -147,7 +147,7 @@
 {% macro _apply_operators(source, nodes, operators, binds) -%}
     {#-
         Applies the operators on top of the stack that bind at least as strongly as `binds`. It stops at an open parenthesis, which binds at
-        -1.
+        -1. Both stacks are changed in place.
     -#}
     {%- for _ in operators | list -%}
         {%- if operators and operators[-1].binds >= binds -%}
@@ -232,8 +232,8 @@
 
 {% macro _comparison_sql(sign, left, right) -%}
     {#-
-        SQL that compares two values. It is null (unknown) if their kinds cannot be compared, or if a string does not convert to the other
-        kind. Two properties are compared as strings, but < and > compare them as numbers if both are numbers.
+        The condition node that compares two values. Its SQL is null (unknown) if their kinds cannot be compared, or if a string does not
+        convert to the other kind. Two properties are compared as strings, but < and > compare them as numbers if both are numbers.
     -#}
     {%- set kinds = [left.kind, right.kind] -%}
     {%- set sign = {'!=': '<>'}.get(sign, sign) -%}
@@ -323,9 +323,9 @@
 
 {% macro property_node(source, scope, name, at) -%}
     {#-
-        A property as a value (see `parse_forwarding_expression`), with `name` for error messages and `exists` as SQL. Properties are strings of kind
-        `property`, which convert to a number or a boolean when they are combined with one. Columns that an action sets are read from
-        `source.prefix`.
+        A property as a value (see `parse_forwarding_expression`), with `name` for error messages and `exists` as SQL. Properties are
+        strings of kind `property`, which convert to a number or a boolean when they are combined with one. Columns that an action sets are
+        read from `source.prefix`. The node is appended to `source.used`.
     -#}
     {%- set scope = (scope or 'user') | lower -%}
     {%- if scope not in ['sys', 'user'] -%}

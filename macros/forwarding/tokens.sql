@@ -1,7 +1,9 @@
 {% macro forwarding_tokens(source) -%}
     {#-
         The tokens of a Service Bus filter or action: {kind, text, at}. A property also has its scope (or none), its name, and whether it is
-        quoted. An operator of several words (IS NOT NULL, NOT IN with its parenthesis) is one token, so the parser needs no lookahead.
+        quoted. An operator of several words (IS NOT NULL, NOT IN with its parenthesis) is one token, so the parser needs no lookahead. `at`
+        is a position in the text, from 0. `source` is {setting, text, prefix, used} in all forwarding macros. property_node reads `prefix`,
+        and appends each property to `used`.
     -#}
     {%- set identifier = '[^\\W\\d_]\\w*' -%}
     {%- set pattern =

@@ -1,8 +1,9 @@
 {% macro message_struct(arrived_us, detail, is_stored=false) -%}
     {#-
-        The contents of a message as one struct, which the sorts copy in one piece. Only failures show the raw record. So it is kept only
-        if the message was rejected, or announces a last number and may fail as last_conflict.
-        With subscriptions the contents stay in resequencer__arrivals (with_contents), and the ledger stores the body's hash.
+        The contents of a message as one struct, which the sorts copy in one piece. Only failures show the raw record. So it is kept only if
+        the message was rejected, or announces a last number and may fail as last_conflict. With subscriptions the contents stay in
+        resequencer__arrivals (with_contents), and the ledger stores the body's hash. `is_stored` means that the columns are those of a
+        ledger row.
     -#}
     named_struct(
             'ruleset', ruleset, 'message_id', message_id, 'sort_key', sort_key, 'arrived_us', {{ arrived_us }},

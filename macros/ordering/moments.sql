@@ -35,6 +35,9 @@
 {%- endmacro %}
 
 {% macro original_arrival(of='') -%}
-    {#- The moment at which an entry really arrived, although restart may count it as later. This identifies it across runs. -#}
+    {#-
+        The moment at which an entry really arrived, although restart may count it as later. This identifies it across runs. `of` is a
+        relation's name and a dot.
+    -#}
     {{- 'coalesce(' ~ of ~ 'extras.original_arrival, ' ~ of ~ 'arrival_moment)' if has_mode('restarts') else of ~ 'arrival_moment' -}}
 {%- endmacro %}

@@ -12,7 +12,7 @@
 {%- endmacro %}
 
 {% macro public_number(number, of='') -%}
-    {#- A sequence number as the public models show it: mirrored back if the sequence counts down. -#}
+    {#- A sequence number as the public models show it: mirrored back if the sequence counts down. `of` is a relation's name and a dot. -#}
     {{- 'case when ' ~ of ~ 'is_descending then ~' ~ number ~ ' else ' ~ number ~ ' end' -}}
 {%- endmacro %}
 

@@ -1,5 +1,7 @@
 {% macro cursor_as_bigint(cursor, fields) -%}
-    {#- Converts the cursor column of an arrivals table to a bigint with the same order. -#}
+    {#-
+        Converts the cursor column of an arrivals table to a bigint with the same order: a whole number, or microseconds or days since 1970.
+    -#}
     {%- set type = fields.get(cursor, 'bigint') -%}
     {%- if type in integer_types() -%}
         cast({{ cursor }} as bigint)
@@ -42,8 +44,8 @@
 
 {% macro lacks_cursor(cursor, fields) -%}
     {#-
-        Whether a table row has no usable cursor: null, or a time that cursor_as_bigint cannot convert. It compares with constants, so that
-        Spark skips files without such rows.
+        Whether a table row has no usable cursor: null, or a time outside the years 1 to 9999. It compares with constants, so that Spark
+        skips files without such rows.
     -#}
     {%- set type = fields.get(cursor) -%}
     {{ cursor }} is null
@@ -120,6 +122,9 @@
 {%- endmacro %}
 
 {% macro batch_position_kind() -%}
-    {#- The input of a ledger batch: arrivals by their positions (arrival_position_kind), or with subscriptions the output of the MessageBox. -#}
+    {#-
+        The input of a ledger batch: arrivals by their positions (arrival_position_kind), or with subscriptions the output of the
+        MessageBox.
+    -#}
     {%- do return(('messagebox, ' if has_subscriptions() else '') ~ arrival_position_kind()) -%}
 {%- endmacro %}

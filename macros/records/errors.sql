@@ -3,7 +3,7 @@
         Evaluates an expression of resequencer__columns as a string, a timestamp, a map of strings or (`array`) JSON. A Spark error gives
         null. Spark has no general `try`, but its try_ functions catch errors in their arguments. The expression is inside a `case` without
         `else`, with a condition that Spark cannot fold. Otherwise Spark would evaluate a common subexpression once, outside both try_
-        functions.
+        functions. The SQL reads the column _is_readable.
     -#}
     case
         when _is_readable then
@@ -31,7 +31,10 @@
 {%- endmacro %}
 
 {% macro _expression_error_detail(column, types, fields) -%}
-    {#- The failure detail if a canonical column's expression caused a Spark error: the column and its input values. Null otherwise. -#}
+    {#-
+        The failure detail if a canonical column's expression caused a Spark error: the column and its input values. Null otherwise. The SQL
+        reads the columns _is_readable and _tried_<column>.
+    -#}
     {%- set expression = settings().columns[column] -%}
     {%- set guarded = with_null_key_checks(expression) -%}
     {%- set as_text = 'to_json(' ~ guarded ~ ')' if types[column] in ['map<string,string>', 'array']
@@ -92,7 +95,8 @@
     -#}
     {%- set type = "(?i:\\b(?:map|struct|array)\\s*<(?:[^<>'\"`]|<(?:[^<>'\"`]|<[^<>'\"`]*>)*>)*>)" -%}
     {%- set tokens = modules.re.findall(
-        '(?s)' ~ string_literal_pattern() ~ '|`(?:[^`]|``)*`|(?i:(?<![\\w.])(?:map|map_from_arrays|map_from_entries|transform_keys)\\s*\\()|' ~ type
+        '(?s)' ~ string_literal_pattern()
+        ~ '|`(?:[^`]|``)*`|(?i:(?<![\\w.])(?:map|map_from_arrays|map_from_entries|transform_keys)\\s*\\()|' ~ type
         ~ '|[(),]|[^\'`"(),mMtTrRsSaA]+|.',
         without_comments(expression)
     ) -%}

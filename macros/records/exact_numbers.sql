@@ -1,11 +1,14 @@
 {% macro exact_record(text, fields) -%}
     {#-
-        A record's fields as an array of strings, in the order of parsed_field_names, with each number as it was sent. Spark's JSON reader preserves
-        only strings, so numbers are first marked and quoted. `unquote_json_numbers` removes the marks.
+        A record's fields as an array of strings, in the order of parsed_field_names, with each number as it was sent. Spark's JSON reader
+        preserves only strings, so numbers are first marked and quoted. `unquote_json_numbers` removes the marks. The result is null for an
+        invalid record.
     #}
     transform(
         array(from_json({{ quote_json_numbers(text) }}, 'map<string,string>', {{ json_options() }})),
-        _map -> case when _map is not null then transform(array{{ sql_texts(parsed_field_names(fields)) }}, _name -> {{ map_field('_map', '_name') }}) end
+        _map -> case when _map is not null then transform(array{{ sql_texts(parsed_field_names(fields)) }}, _name -> {{ map_field(
+            '_map', '_name'
+        ) }}) end
     )[0]
 {%- endmacro %}
 
@@ -16,7 +19,9 @@
     -#}
     case
         when {{ has_numbers_to_quote(text) }}
-            then transform_values(from_json({{ quote_json_numbers(text) }}, 'map<string,string>'), (_name, _value) -> {{ unquote_json_numbers('_value') | trim }})
+            then transform_values(from_json({{ quote_json_numbers(text) }}, 'map<string,string>'), (_name, _value) -> {{
+                unquote_json_numbers('_value') | trim
+            }})
         else from_json({{ text }}, 'map<string,string>')
     end
 {%- endmacro %}
@@ -29,7 +34,9 @@
     {%- set has_numbers = has_numbers_to_quote(text) -%}
     transform(
         array(named_struct(
-            'row', from_json(case when {{ has_numbers }} then {{ quote_json_numbers(text) }} else {{ text }} end, {{ sql_text(struct_type_of(fields)) }}),
+            'row', from_json(case when {{ has_numbers }} then {{ quote_json_numbers(text) }} else {{ text }} end, {{ sql_text(
+                struct_type_of(fields)
+            ) }}),
             'is_marked', {{ has_numbers }}
         )),
         _read -> case
@@ -67,8 +74,8 @@
 
 {% macro quote_json_numbers(text) -%}
     {#-
-        SQL that turns each number of a JSON text into a string that starts with a mark. `unquote_json_numbers` removes the marks. The quantifiers are
-        possessive, so the pattern never recurses or backtracks on a long record.
+        SQL that turns each number of a JSON text into a string that starts with a mark. `unquote_json_numbers` removes the marks. The
+        quantifiers are possessive, so the pattern never recurses or backtracks on a long record.
     -#}
     {%- set number = '\\G((?:[^"0-9-]++|-(?![0-9])|"[^"\\\\]*+(?:\\\\.[^"\\\\]*+)*+")*+)(-?[0-9][0-9.eE+-]*+)' -%}
     {%- do return('regexp_replace(' ~ text ~ ', ' ~ sql_text(number) ~ ", '$1\"" ~ _number_mark() ~ "$2\"')") -%}

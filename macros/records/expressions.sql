@@ -56,7 +56,9 @@
 {% macro mapped_field_names() -%}
     {#- The field names that resequencer__columns uses, in expressions or at the start of a path. -#}
     {%- set wanted = expression_names() -%}
-    {%- for column in settings().columns if column_path(column) is not none -%}{%- do wanted.append(column_path(column)[0]) -%}{%- endfor -%}
+    {%- for column in settings().columns if column_path(column) is not none -%}
+        {%- do wanted.append(column_path(column)[0]) -%}
+    {%- endfor -%}
     {%- do return(wanted) -%}
 {%- endmacro %}
 

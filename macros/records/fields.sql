@@ -59,7 +59,8 @@
                     {%- for name in names -%}
                         {%- do others.update({name: with_leaf_types(settled[name], nested_paths_of(expression, name), type)}) -%}
                     {%- endfor -%}
-                    {%- if others != settled and query_error('select ' ~ expression ~ ' from ' ~ empty_referenced_record(others, column)) is none -%}
+                    {%- if others != settled
+                        and query_error('select ' ~ expression ~ ' from ' ~ empty_referenced_record(others, column)) is none -%}
                         {%- set found.fields = others -%}
                     {%- endif -%}
                 {%- endfor -%}
@@ -91,7 +92,8 @@
     {%- set addressed = fields.copy() -%}
     {%- for name in referenced_fields(fields) if '<' in fields[name] and name not in declared -%}
         {%- set paths, within = [], [] -%}
-        {%- for column, expression in settings().columns.items() if column_path(column) is none and name in referenced_fields(fields, column) -%}
+        {%- for column, expression in settings().columns.items()
+            if column_path(column) is none and name in referenced_fields(fields, column) -%}
             {%- set expression = without_comments(expression) -%}
             {%- do paths.extend(nested_paths_of(expression, name)) -%}
             {%- do within.extend(path_names(modules.re.findall('\\.\\s*' ~ identifier_pattern(), expression) | join(' '))) -%}

@@ -93,8 +93,8 @@
 
 {% macro _object_by_names(text, type) -%}
     {#-
-        SQL that converts marked text (quote_json_numbers) to a typed value. Each field of an object is found by name (map_field) and cast like a field
-        of a record.
+        SQL that converts marked text (quote_json_numbers) to a typed value. Each field of an object is found by name (map_field) and cast
+        like a field of a record.
     -#}
     {%- if type.startswith('struct<') -%}
         {%- set fields = [] -%}

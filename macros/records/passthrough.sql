@@ -1,5 +1,8 @@
 {% macro passthrough_texts(fields) -%}
-    {#- The ledger stores texts, and the outlets cast them. So a new field or a new type changes no stored schema. -#}
+    {#-
+        SQL for the user's fields of a record: a map from each name to its text. The ledger stores texts, and the outlets cast them. So a
+        new field or a new type changes no stored schema.
+    -#}
     {%- set entries = [] -%}
     {%- for column in passthrough_columns() | unique(case_sensitive=true, attribute='name') -%}
         {%- set found = namespace(text=quoted_name(column.path[0])) -%}
@@ -19,10 +22,12 @@
 {%- endmacro %}
 
 {% macro and_passthrough(item='passthrough') -%}
+    {#- A comma and one more item of a select list. It is empty without resequencer__passthrough_columns. -#}
     {%- do return(',\n        ' ~ item if passthrough_columns() else '') -%}
 {%- endmacro %}
 
 {% macro and_passthrough_columns(of=none) -%}
+    {#- The end of an outlet's select list: the user's typed columns, each after a comma. `of` is the relation of ledger rows. -#}
     {%- for column in passthrough_columns() -%}
         ,
         {{ _passthrough_value(column, (of ~ '.' if of else '') ~ 'passthrough') }} as {{ quoted_name(column.alias) }}
@@ -30,7 +35,10 @@
 {%- endmacro %}
 
 {% macro and_passthrough_struct(of, of_ledger=true) -%}
-    {#- A struct keeps the user's names apart from the working columns of resequencer__handover. -#}
+    {#-
+        The user's typed columns as one struct, after a comma. A struct keeps the user's names apart from the working columns of
+        resequencer__handover. `of_ledger` is false if the relation `of` is an outlet.
+    -#}
     {%- set fields = [] -%}
     {%- for column in passthrough_columns() -%}
         {%- set value = _passthrough_value(column, of ~ '.passthrough') if of_ledger else of ~ '.' ~ quoted_name(column.alias) -%}
@@ -40,6 +48,7 @@
 {%- endmacro %}
 
 {% macro _passthrough_value(column, texts) -%}
+    {#- SQL for one passthrough column in its type, read from the stored map `texts`. It is null if the value does not fit. -#}
     {%- set text = texts ~ '[' ~ sql_text(column.name) ~ ']' -%}
     {%- if column.transform_sql -%}
         {#- The lambdas give the text two names: that of the field, and the alias. -#}
@@ -62,7 +71,10 @@
 {%- endmacro %}
 
 {% macro _value_as_text(value) -%}
-    {#- JSON writes times in UTC, bytes in base64 and nested values whole. A cast to string does none of that. -#}
+    {#-
+        SQL for a value of any type as text, or null on a Spark error. JSON writes times in UTC, bytes in base64 and nested values whole. A
+        cast to string does none of that.
+    -#}
     transform(
         array({{ try_as_string(as_json("named_struct('v', " ~ value ~ ')')) }}),
         _object -> case
@@ -73,9 +85,11 @@
 {%- endmacro %}
 
 {% macro check_passthrough() -%}
+    {#- Stops the run if a table lacks a passthrough field, or if Spark rejects a type or a transform_sql. -#}
     {%- for column in passthrough_columns() -%}
         {%- set setting = 'resequencer__passthrough_columns[' ~ loop.index0 ~ ']' -%}
-        {%- if (reads_table_rows() or settings().landing.format == 'text') and column.path[0] | lower not in record_fields() | map('lower') -%}
+        {%- if (reads_table_rows() or settings().landing.format == 'text')
+            and column.path[0] | lower not in record_fields() | map('lower') -%}
             {%- do setting_error(
                 setting ~ '.name',
                 'is ' ~ column.name ~ ', which is not a field of the records',

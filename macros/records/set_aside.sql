@@ -27,7 +27,10 @@
 {%- endmacro %}
 
 {% macro raw_records(arrivals) -%}
-    {#- A relation of the records before decoding: intake_cursor, intake, place, file_path, raw_record. -#}
+    {#-
+        A relation of the records before decoding: intake_cursor, intake, place, file_path, raw_record. `arrivals` is the table
+        resequencer__arrivals, or none if an existing table is read in place.
+    -#}
     {%- set checked = settings() -%}
     {%- set cursor, fields = checked.arrivals_cursor, record_fields() -%}
     (

@@ -1,9 +1,9 @@
 {% macro formatted_rows(relation, with_faults=false) -%}
     {#-
-        Formats released messages as their rulesets specify. set_properties comes first, and reads the original message. Each operation of
-        `format` then reads the previous result. A missing name is an empty string in a template. An operation without a template leaves a
-        missing field missing. A value that causes a Spark error is null, and `with_faults` lists it in the column format_faults. If no
-        ruleset formats, the relation is unchanged.
+        Formats released messages as their rulesets specify. The relation needs ruleset, message_type, properties, body and is_stand_in.
+        set_properties comes first, and reads the original message. Each operation of `format` then reads the previous result. A missing
+        name is an empty string in a template. An operation without a template leaves a missing field missing. A value that causes a Spark
+        error is null, and `with_faults` lists it in the column format_faults. If no ruleset formats, the relation is unchanged.
     -#}
     {%- set steps = [] -%}
     {%- set rulesets = settings().rulesets -%}
@@ -88,8 +88,8 @@
             {%- set detail = (('set_properties.' ~ field) if step == 'set' else 'format[' ~ step ~ ']')
                 ~ ' cannot be computed: Spark raises an error over it' -%}
             {%- do faults.append(
-                'case when ' ~ expression_fails(value) ~ " then named_struct('field', " ~ sql_text(field) ~ ", 'detail', " ~ sql_text(detail)
-                ~ ') end'
+                'case when ' ~ expression_fails(value) ~ " then named_struct('field', " ~ sql_text(field)
+                ~ ", 'detail', " ~ sql_text(detail) ~ ') end'
             ) -%}
         {%- endfor -%}
         {%- if faults -%}

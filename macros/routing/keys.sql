@@ -13,7 +13,10 @@
 {%- endmacro %}
 
 {% macro composite_number(ruleset) -%}
-    {#- A two-part key with consecutive numbers, as one number. Each first part has wrap_at numbers from 0, minus those below wrap_to. -#}
+    {#-
+        A two-part key with consecutive numbers, as one number. Each first part has wrap_at numbers from 0, minus those below wrap_to. The
+        result is null if a part is not a number, or if the second part is out of range.
+    -#}
     {%- set second = as_integer('keyed.second_key') -%}
     {#- Decimals are needed, because the first term can overflow although the sum fits a bigint. -#}
     {%- set first = 'cast(' ~ as_integer('keyed.first_key') ~ ' as decimal(20, 0))' -%}
@@ -94,7 +97,10 @@
 {%- endmacro %}
 
 {% macro _time_fraction(pattern, text) -%}
-    {#- The up to nine digits of the fraction of a second in a text that is read with a time_pattern. Null if they are not found. -#}
+    {#-
+        The up to nine digits of the fraction of a second in a text that is read with a time_pattern. Null if they are not found. The result
+        is empty if the pattern has at most six digits.
+    -#}
     {%- set found, groups = [], [] -%}
     {%- for token in modules.re.finditer("'((?:[^']|'')*)'|([A-Za-z])\\2*|.", pattern, modules.re.DOTALL) -%}
         {%- set part = token.group(0) -%}

@@ -15,8 +15,8 @@
 
 {% macro _order_group_rows(rulesets=none) -%}
     {#-
-        The order groups as a list of {field: value}. The numbers of a group that counts down are mirrored (`mirrored`), so it is ordered
-        like one that counts up.
+        The order groups as a list of {field: value}. The numbers of a group that counts down are mirrored (`public_number`), so it is
+        ordered like one that counts up.
           is_sequence       its numbers are consecutive
           is_unique         a number identifies one message
           releases_repeats  a duplicate is released as another message
@@ -97,7 +97,10 @@
 {%- endmacro %}
 
 {% macro order_groups_join(rows_, relation) -%}
-    {#- The join that order_group_field reads, where not all order groups agree. -#}
+    {#-
+        The join that order_group_field reads, where not all order groups agree. `rows_` names the joined rows, and `relation` holds the
+        order groups.
+    -#}
     {%- set distinct = [] -%}
     {%- for row in _order_group_rows() -%}
         {%- set fields = row.items() | rejectattr(0, 'equalto', 'order_group') | list -%}

@@ -56,7 +56,7 @@
         queue. Rows take places in order of `order`, `count` places each; batch b has the places from capacity x b on.
         The n-th place taken is the next free one, yet none before its own batch begins:
             place(n) = max( capacity x b(n), place(n - 1) + 1 ) = n + max{ capacity x b(m) - m : m <= n }
-        So nothing needs to be remembered. Columns wanted: queue, capacity, batch_id.
+        So nothing needs to be remembered. The relation needs queue, capacity and batch_id. `order` must begin with batch_id.
     -#}
     select
         * except (places_before, first_place),

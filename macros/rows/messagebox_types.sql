@@ -6,7 +6,41 @@
 {% macro _messagebox_row_types() -%}
     {#-
         The result of `box_types`. A type in braces is a row defined above it. Names that end in _us are microseconds since 1970.
-        _routing_macros.yml describes the rows.
+          place       An event's position in the event order (event_position). `us` is its effective time, and own_us is its stated time.
+                      is_late is 1 if own_us is at or before the previous run's clock, and `us` is then that clock. `run` is the run that
+                      ingested a late event, and otherwise 0. `rank` is 0 for settings, 1 for outcomes, 2 for actions, 3 for messages and -1
+                      for the end of a run. intake and place are where it was read. `turn` numbers the messages of one reroute or backfill.
+          founder     The creator of an instance: a message that a subscription received, or a host that chose the uid (given).
+          spell       A period in which an instance waits for the values of a convoy or an instance subscription. until_place is null while
+                      it lasts. `correlation` holds the values as a JSON list, in the order of correlate.
+          instance    An instance that has not ended. Its key, `instance`, is m<intake>/<place>/<subscription> from the message that created
+                      it, or h<uid> if a host chose the uid. `state` is 1, 2, 4, 8, 32, 64 or 256 (instance_state_name), and `reason`
+                      explains 4 and 32. reference_count includes references that are done. `version` is the subscription version that
+                      created it.
+          reference   A message that a subscription receives. `version` is the matching subscription version, and matched_group is its
+                      lowest matching group, from 1. `instance` and `founder` identify the target instance (`instance` is '' for an ordered
+                      subscription). status_code is the result of routing, at at_us: 1 (active), 2 (subscription stopped) or 8 (instance
+                      suspended). `queue` is Q, QS (suspended) or done, and `reason` explains QS. settled_us is when it was done. is_new:
+                      this batch created it. routed_with counts the subscriptions that matched the message.
+          event       An event of a component. `what` is message, delivered, failed, start or unenlist (of its subscription), or an action
+                      on an instance. `mode` is plain, line, listen or ordered (int_resequencer__box_match_pairs). is_stopped, is_once and
+                      is_acknowledged describe the subscription at that position. is_resumable belongs to suspend. said_by is the action,
+                      delivery (an outcome) or settings. input_intake and input_place identify the outcome or action, and are otherwise
+                      null.
+          step        A change of an instance's state. changed_by is an action, settings, routing or delivery.
+          answer      The result of an outcome or action (intake, place). `problem` is why it was rejected, or null.
+          life        The state of a component: its instances, references and spells, and its steps and answers in this batch.
+          status      A subscription's status from a position on: started, stopped, unenlisted or removed. `wanted` is the status in the
+                      settings. starts: messages that a stop suspended are freed. ends: its instances end (on_unenlist: terminate).
+          input       An outcome or action as it arrived, with all fields as text.
+          predicate   A condition on one property (predicates_setting). An operand's type is text, number, boolean or time.
+          definition  A checked subscription with its defaults. `groups` are OR groups of AND predicates. is_unrouted means match: unrouted.
+          batch       One commit. A run has several batches if it contains a reroute or backfill. last_clock_us is the clock of the newest
+                      run, which may have had nothing to route. previous_clock_us is the clock of the run before the batch. The bounds of
+                      the run's arrivals and inputs exclude _from and include _to. from_place and until_place bound the batch's events.
+                      is_whole marks the last batch of a run. After any other batch, the next one reads from open_arrivals_from and
+                      open_inputs_from.
+          messagebox  The columns of resequencer__messagebox, with the partition columns last.
     -#}
     {%- do return(resolve_row_types({
         'place': {

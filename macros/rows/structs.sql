@@ -89,7 +89,8 @@
 
 {% macro ledger_row(values, batch_group=none) -%}
     {#-
-        The select list of a ledger row: `values` {column: expression}, null elsewhere. A batch begins as a group of its own, by default.
+        The select list of a ledger row: `values` {column: expression}, null elsewhere. `batch_group` is the batch whose partition holds the
+        row, by default the row's own batch.
     -#}
     {%- set given = dict(values, batch_group=batch_group or values.get('batch_id')) -%}
     {%- set columns = [] -%}
@@ -128,5 +129,6 @@
 {%- endmacro %}
 
 {% macro _slices(items, size) -%}
+    {#- SQL that splits an array into arrays of `size` items. The last one is shorter, and may be empty. -#}
     transform(sequence(0, size({{ items }}) div {{ size }}), nth -> slice({{ items }}, {{ size }} * nth + 1, {{ size }}))
 {%- endmacro %}

@@ -6,8 +6,84 @@
 {% macro _ledger_row_types(with_subscriptions, with_passthrough) -%}
     {#-
         The result of `row_fields`: row -> field -> type. A type in braces is a row defined above it. Names that end in _us are microseconds
-        since 1970. A moment is a position in the total order of events (docs/decisions/0004-moments.md). _rows_macros.yml describes the
-        rows and their less obvious fields.
+        since 1970.
+          moment          A position in the total order of events (docs/decisions/0004-moments.md): effective arrival (us), ingest number,
+                          arrived_at (arrived_us), file or cursor (intake), and place in the file. A report sorts before or after the
+                          arrivals of its time. A timer sorts before all of them.
+          key_value       A key that is not a bigint. It has one or two parts (key_part), each in the field for its type.
+          waiting         A message in the drop fold that is not ready yet. `others` holds its duplicates, or the messages that it replaced.
+          removed         A message that the drop fold took out of the ordering, with the reason.
+          suspension      The gap that suspends a sequence, from its first position to the waiting position above it.
+          resumed         The end of a suspension, with the position and the time from which the sequence had waited.
+          reached         The drop fold's threshold, and the gap that stops it.
+          claim           A message's identity for claims, and whether the message is a claim.
+          skipped_range   Numbers below the threshold that have not arrived. `state` is skipped, filled, stood_in, unasked (below the first
+                          release of start: auto) or forgotten (older than max_skipped_ranges, so everything below its end counts as
+                          skipped).
+          input           An outcome or action as it arrived, with all fields as text. routed_input adds the fields for subscriptions.
+          report          A validated outcome or action (`what`). Its moment comes first, so reports sort by it. `fingerprint` identifies an
+                          outcome among those of its message. from_number and to_number are the numbers that an action names.
+          heard           A summary of the reports for a message, sent or not. is_failing: the last attempt failed and left it unsettled.
+                          is_over: it is finished. is_again: it was resent after that.
+          course          The delivery state of a message. `attempt` is the newest attempt, and `sent` is its send moment (null if not sent
+                          yet). is_open: its outcome is awaited. is_settled: nothing waits for it any more. is_failed: its failure blocks
+                          the sequence. `due` is the time of its next automatic attempt. final_at is when its last failure ended the
+                          sequence (on_failure: terminate). `ended` is when its epoch was ended before its last number. `waiting` holds
+                          outcomes that wait for the message to be sent, or failures that wait for an attempt to end. `counted` holds the
+                          fingerprints of applied and waiting outcomes.
+          hold            The period in which a message blocks later ones: until it is settled if deliveries are acknowledged, and otherwise
+                          from its first failure. `acted` holds the moments of the actions on it. ends_before counts the sequence-ending
+                          actions before its arrival, because such an end releases the holds of earlier messages.
+          attempt         A delivery attempt or another delivery fact. `fact` is flight (sent, outcome awaited), course (tracked, no attempt
+                          in flight), attempt (settled or replaced), dead_letter, applied or rejected (an outcome or action, with reason and
+                          detail), or input (later than the clock). input, input_intake and input_place identify the input that ended the
+                          attempt or was rejected.
+          followed        A tracked item other than the run's entries. `kind` is reported (one report for a message), carried (a message of
+                          an earlier run), asked (one action on a sequence) or aside (an input that is rejected or later than the clock).
+          delivery_state  The carried delivery state of a sequence. `waiting` counts the ready messages that wait. `awaited` is the number
+                          of the message whose outcome they wait for, if is_awaiting. `stops` lists the failed messages that block the
+                          sequence, lowest first. `ended` is an end before the last number: when, at which message's failure
+                          (release_position) and how (ended_by). `passed` is the highest position that was released by then.
+          sequence_state  The carried state of a sequence, apart from its messages and ranges. `threshold` is the highest ready number, and
+                          left_threshold is the highest released one. last_position is the last release position. newest_number is the
+                          latest value of a wrapping counter, or the highest number assigned in arrival order. suspended_at is the number at
+                          which the sequence waits for a decision. suspended_by is the number above that gap. suspends_us is the past or
+                          future start of the suspension. begins_at is the first expected number, if an operator or a restart set it.
+                          first_us is the first arrival, and arrived_us is the latest. `gate` is the delivery state. `reference` is the
+                          highest number that later ones are compared with. restarted_us is the time of the sender's restart.
+                          bypassed_in_a_row counts the most recent consecutive bypassed arrivals. given_up_to is the highest number that was
+                          still held when the sequence ended, and was never released.
+          link            The link of a message that names its predecessor. linked_by is span_to or previous. `first` is the first number
+                          that it covers. All numbers up to `needs` must be released or given up before it.
+                          int_resequencer__linked_ready_times adds why it is bypassed (reason), how many numbers it settles (settles), how
+                          many only it covers (covers), and on the anchor entry the ranges that were given up (ranges).
+          extras          The fields of an entry that a new message does not have. For a number that will never arrive, filled_by is skip or
+                          gap_fill, and was_met is whether it arrived anyway. ready_moment and release_position belong to a message that was
+                          ready in an earlier run. session_end_us belongs to a message that is held in a session or awaits confirmation.
+                          baking_since_us is the start of its number's bake time, if it replaced another message. removed_at is when it was
+                          dropped, or was replaced by a message that was later dropped. original_arrival is its real arrival, if a restart
+                          moved the effective one. compared_with is the highest position of its epoch after this batch, from the restart
+                          fold. is_first_of_id: its id has not been seen within unique_ids. is_candidate: an earlier run left it awaiting
+                          confirmation. ends_at is when a restart of its sender ends its epoch. closes_at is the same moment, for a message
+                          that is released then at the latest. resumes_at is the end of a suspension, for a message whose deadline falls
+                          then.
+          event           An input of the restart fold (int_resequencer__restarts_folded): a message, a filled number, an action, an outcome
+                          or the clock. The fold sets stands_at (its effective moment), `opens` (why it opens an epoch) and judged_as
+                          (refuted or opens for a candidate, confirmed for a message of the epoch that just began).
+          held            A message or filled number that waits in the restart fold. It covers the positions from `first` to `position`. It
+                          follows once everything below follows_from is ready (null: at once). body_hash and came_us are null for a filled
+                          number.
+          comparison      A sequence's state in the restart fold. ended_us is when its epoch ended. came, came_up_to and missing record the
+                          numbers that have arrived. `candidate` awaits confirmation until stops_us at the latest. `subject` is the event
+                          being judged. last_us is the start of the inactivity. `failing` lists the messages with unsettled failed
+                          deliveries.
+          batch           One run. Its bounds exclude _from and include _to. begins_anew: sequences have been reset. order_groups is JSON.
+                          arrivals_by is the kind of its positions (batch_position_kind). arrivals_version is the newest commit of a Delta
+                          arrivals table at the run's start.
+          ledger          The ledger's columns. The partition columns come last, apart from the optional passthrough. `epoch` is null for
+                          unordered messages. key_value is a message's key or a state's threshold, and last_key_value is a state's last key.
+                          waits_until is when a pending message becomes ready. A ready message (is_ready) is final, and is released at
+                          due_at. batch_group is the newest of the batches that share the row's partition.
     -#}
     {%- set rows = {
         'moment': {'us': 'bigint', 'ingest': 'bigint', 'arrived_us': 'bigint', 'intake': 'bigint', 'place': 'bigint'},

@@ -1,7 +1,8 @@
 {% macro set_codegen_for_rows(row_count) -%}
     {#-
         Makes Spark interpret queries instead of compiling them to Java if the batch has fewer than resequencer__compile_from rows.
-        Compiling a ledger query takes seconds, which is more than it saves on a small batch. Applies to the session until `restore_codegen`.
+        Compiling a ledger query takes seconds, which is more than it saves on a small batch. Applies to the session until
+        `restore_codegen`.
     -#}
     {%- if execute -%}{%- do graph.update({'_resequencer_row_count': row_count}) -%}{%- endif -%}
     {%- if row_count >= settings().compile_from -%}
@@ -21,7 +22,10 @@
 {%- endmacro %}
 
 {% macro set_codegen_for_lake() -%}
-    {#- Applies `set_codegen_for_rows` to queries that read all history. With subscriptions, the ledger does not tell the lake's size. -#}
+    {#-
+        Applies `set_codegen_for_rows` to queries that read all history: the data tests and the summary. With subscriptions, the ledger does
+        not tell the lake's size.
+    -#}
     {%- if execute and not has_subscriptions() -%}
         {%- set ledger = graph.nodes['model.resequencer.resequencer__ledger'].relation_name -%}
         {%- do set_codegen_for_rows(run_query('select count(*) from ' ~ ledger).rows[0][0] | int) -%}

@@ -168,8 +168,8 @@
 
 {% macro lookback_setting(setting, value) -%}
     {#-
-        How far below the cursor a run looks for late rows: {number, us}. A whole number sets `number`, a duration sets `us`, and 0 sets
-        both. `check_lookback` asks Spark which of the two fits the cursor.
+        How far below the cursor a run looks for late rows: {number, us, text}. A whole number sets `number`, a duration sets `us`, and 0
+        sets both. `check_lookback` asks Spark which of the two fits the cursor.
     -#}
     {%- set text = value | string | trim -%}
     {%- if value is boolean or text.startswith('-') -%}
@@ -182,7 +182,10 @@
 {%- endmacro %}
 
 {% macro columns_setting(value, is_stored=true) -%}
-    {#- The expressions by column. For stored records, current_timestamp() is their ingest time, so a rebuild gives the same result. -#}
+    {#-
+        The expressions by column. For stored records, current_timestamp() is their ingest time, so a rebuild gives the same result.
+        `check_columns` lets Spark check the expressions.
+    -#}
     {%- set setting = 'resequencer__columns' -%}
     {%- if value is none -%}
         {%- do return({}) -%}

@@ -41,8 +41,8 @@
             setting, 'has an unknown field ' ~ name ~ ', which belongs under restart', 'write restart: {' ~ of_restart[name].example ~ '}'
         ) -%}
     {%- endif -%}
-    {%- set elsewhere = _field_names_of_other_systems().get(modules.re.sub('[_\\W]', '', name | string | lower)) if 'bake_time' in candidates
-        else none -%}
+    {%- set elsewhere = _field_names_of_other_systems().get(modules.re.sub('[_\\W]', '', name | string | lower))
+        if 'bake_time' in candidates else none -%}
     {%- if elsewhere -%}
         {%- do setting_error(
             setting, 'has an unknown field ' ~ name ~ '; ' ~ elsewhere['from'] ~ ' has a different name here', 'use ' ~ elsewhere.here

@@ -35,6 +35,7 @@
 {%- endmacro %}
 
 {% macro _passthrough_type(setting, value) -%}
+    {#- Checks the type of a passthrough column. Spark checks nested types later (check_passthrough). -#}
     {%- set simple = [
         'string', 'boolean', 'tinyint', 'smallint', 'int', 'bigint', 'float', 'double', 'date', 'timestamp', 'timestamp_ntz', 'binary',
     ] -%}
@@ -51,6 +52,7 @@
 {%- endmacro %}
 
 {% macro _check_passthrough_alias(setting, alias, taken) -%}
+    {#- Stops the run unless every outlet can take a new column of this name. `taken` holds the earlier aliases in lowercase. -#}
     {%- set named = 'names the column ' ~ alias -%}
     {%- if not modules.re.fullmatch('[A-Za-z_][A-Za-z0-9_]*', alias) -%}
         {%- do setting_error(setting, named, 'use an alias of letters, digits and underscores that begins with a letter') -%}
@@ -66,7 +68,9 @@
 {%- endmacro %}
 
 {% macro passthrough_columns() -%}
-    {#- This package's unit tests have none, because their fixtures lack the user's fields. -#}
+    {#-
+        The user's own columns (passthrough_setting). This package's unit tests have none, because their fixtures lack the user's fields.
+    -#}
     {%- set is_set = var('resequencer__passthrough_columns', none) and model.resource_type != 'unit_test' -%}
     {%- do return(settings().passthrough_columns if is_set else []) -%}
 {%- endmacro %}

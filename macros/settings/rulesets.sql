@@ -259,7 +259,10 @@
 {%- endmacro %}
 
 {% macro _with_ruleset_defaults(entry, defaults) -%}
-    {#- Adds the defaults to a ruleset. A ruleset with an outlink gets only the defaults that concern outlets. -#}
+    {#-
+        Adds the defaults to a ruleset. A ruleset with an outlink gets only the defaults that concern outlets. An empty field of the ruleset
+        cancels its default.
+    -#}
     {%- if entry is not mapping -%}
         {%- do return(entry) -%}
     {%- endif -%}

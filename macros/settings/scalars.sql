@@ -1,4 +1,5 @@
 {% macro integer_setting(setting, value, bounds={}) -%}
+    {#- Checks a whole number of 64 bits. `bounds` may have `least` and `most`, like an entry of settings_table. -#}
     {%- set least, most = bounds.get('least'), bounds.get('most') -%}
     {%- if value is boolean or not modules.re.fullmatch('-?\\d{1,19}', value | string) -%}
         {%- do setting_error(setting, 'is ' ~ value | tojson, 'use a whole number') -%}
@@ -156,6 +157,6 @@
 {%- endmacro %}
 
 {% macro _render_macro_calls(expression) -%}
-    {#- The uncached result of with_macros. -#}
+    {#- The uncached result of expand_macro_calls. -#}
     {%- do return(render(expression) | trim) -%}
 {%- endmacro %}

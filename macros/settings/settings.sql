@@ -1,7 +1,7 @@
 {% macro settings() -%}
     {#-
-        All settings of the project, checked and with their defaults. This is the only place that reads a var. Each model asks dozens of
-        times, so the models of a run share one result. A unit test or a model of another project may have its own vars.
+        All settings of the project, checked and with their defaults. Each model asks dozens of times, so the models of a run share one
+        result. A unit test or a model of another project may have its own vars.
     -#}
     {%- if '_resequencer_settings' not in context -%}
         {%- set is_shared = execute and model.unique_id.startswith('model.resequencer.') -%}
@@ -137,7 +137,7 @@
 {%- endmacro %}
 
 {% macro _configured_policies() -%}
-    {#- The result of `policies_setting`, if any enabled model needs it. -#}
+    {#- The result of `policies_setting`. It is empty if resequencer__advice is false, and while dbt parses. -#}
     {%- set is_asked = execute and boolean_setting('resequencer__advice', var('resequencer__advice', false)) -%}
     {%- if not is_asked -%}
         {%- do return([]) -%}
@@ -154,8 +154,8 @@
 
 {% macro has_ordered_subscriptions() -%}
     {#-
-        Whether any subscription may be ordered, so that its queue depends on the ledger. Reads the var directly, because dbt asks while it
-        parses.
+        Whether any subscription may be ordered, so that its queue depends on the ledger. Subscriptions in a table or files always may be.
+        It reads the var directly, because dbt asks while it parses.
     -#}
     {%- set given = var('resequencer__subscriptions', none) -%}
     {%- if given is none or given is string or given is mapping or given is not iterable -%}
@@ -175,7 +175,10 @@
 {%- endmacro %}
 
 {% macro subscription_definitions() -%}
-    {#- The subscriptions as `_subscription_setting` returns them, from any source, or none. A table or files are read once per invocation. -#}
+    {#-
+        The subscriptions as `_subscription_setting` returns them, from any source, or none. A table or files are read once per invocation.
+        They count as empty while dbt parses.
+    -#}
     {%- set subscriptions = _configured_subscriptions() -%}
     {%- if subscriptions is mapping -%}
         {%- do return(cached('subscription_rows', read_subscriptions, [subscriptions]) if execute else []) -%}

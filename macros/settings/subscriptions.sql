@@ -1,7 +1,7 @@
 {% macro subscriptions_setting(value) -%}
     {#-
-        Returns none, a list of `_subscription_setting` results, or the result of `input_setting` if a table or files hold the subscriptions.
-        `subscription_definitions` then reads them.
+        Returns none, a list of `_subscription_setting` results, or the result of `input_setting` if a table or files hold the
+        subscriptions. `subscription_definitions` then reads them.
     -#}
     {%- set setting = 'resequencer__subscriptions' -%}
     {%- if value is none -%}
@@ -54,10 +54,11 @@
 
 {% macro _subscription_setting(setting, entry, table) -%}
     {#-
-        One checked subscription with its defaults. `setting` names it in errors until its own name is known.
+        One checked subscription with its defaults. Every key is present. `setting` names it in errors until its own name is known.
           name, service, class, host, kind, status, correlate, once, delivery, priority, on_unenlist
                                as configured
-          groups               lists of predicates (`predicates_setting`); a message matches if all predicates of any list hold; [[]] matches all
+          groups               lists of predicates (`predicates_setting`); a message matches if all predicates of any list hold;
+                               [[]] matches all
           is_unrouted          whether it takes the messages that no other subscription matches; groups is then [[]]
           filter               a Service Bus filter, or none; with a filter, groups is []
           is_ordered, ordered  whether its messages are ordered, and the ruleset fields for that
@@ -119,8 +120,8 @@
 
 {% macro read_subscriptions(input) -%}
     {#-
-        Reads subscriptions from a table or files, one per row. Null columns are omitted. `match`, `correlate` and `ordered` hold JSON. In
-        CSV, a quote inside quotes is doubled (RFC 4180).
+        Reads subscriptions from a table or files, one per row, sorted by name. Null columns are omitted. `match`, `correlate` and `ordered`
+        hold JSON. In CSV, a quote inside quotes is doubled (RFC 4180).
     -#}
     {%- if input.relation is not none -%}
         {%- set source = input.relation -%}

@@ -1,5 +1,5 @@
 {% macro sql_text(value) -%}
-    {#- A Spark SQL literal for any text. Nothing in the text is ever executed. -#}
+    {#- A Spark SQL literal for any text. Nothing in the text is ever executed. The value none gives null. -#}
     {%- if value is none -%}
         {%- do return('cast(null as string)') -%}
     {%- endif -%}

@@ -1,7 +1,8 @@
 {% macro override_spark_conf(name, value, adds=false) -%}
     {#-
-        Changes a session setting until `restore_spark_conf`. The original value is saved in the session, so it survives a failed run. Any value other
-        than ours counts as the original, so several models can set it at once. With `adds`, our value is appended to the original.
+        Changes a session setting until `restore_spark_conf`. The original value is saved in the session, so it survives a failed run. Any
+        value other than ours counts as the original, so several models can set it at once. With `adds`, our value is appended to the
+        original.
     -#}
     {%- set found = spark_conf(name) -%}
     {%- set own = [] if found is none else found.split(',') -%}
@@ -12,7 +13,9 @@
 {%- endmacro %}
 
 {% macro restore_spark_conf(name) -%}
-    {#- Restores a session setting that `override_spark_conf` has changed. -#}
+    {#-
+        Restores a session setting that `override_spark_conf` has changed. If the session had no value of its own, Spark's default applies.
+    -#}
     {%- set own = spark_conf('resequencer.own.' ~ name) -%}
     {%- if own is not none -%}
         {%- do _set_spark_conf(name, none if own == 'unset' else own) -%}
