@@ -27,7 +27,8 @@
 {% macro loading_run_columns(batch, rows_, taken) -%}
     {#-
         SQL for the run that first read each row of `rows_`. That is this run, except in a rebuild, where the ledger's batch rows tell.
-        `taken` is arrivals or inputs. An arrival may have been found late by another batch (found_by).
+        `taken` is arrivals or inputs. An arrival may have been found late by another batch (found_by). In a rebuild, the join also gives
+        intakes.number.
           clock, clock_before  the clocks of that run and the one before it, in microseconds since 1970
           join                 the join that these two need after `from rows_`
           decided_to           the highest `intake` that is not decided again

@@ -68,8 +68,8 @@
 
 {% macro with_features(parent, step=none) -%}
     {#-
-        The input of a step: `parent`, the plain step before it, as changed by the feature steps that chain.sql lists between the two.
-        A unit test reads `parent` itself, whatever the settings are.
+        The input of a step: `parent`, the plain step before it, as changed by the feature steps that chain.sql lists between the two. A
+        unit test reads `parent` itself, whatever the settings are. `step` is the name in the chain, by default that of the calling model.
     -#}
     {%- if model.resource_type == 'unit_test' -%}{%- do return(parent) -%}{%- endif -%}
     {%- set input = namespace(step=none, defaults={}) -%}

@@ -2,6 +2,8 @@
     {#-
         A query that gives messages the next numbers of their sequences, in the order of `order_by`. Each sequence continues from its
         highest number in `counted`, or starts at 1. Numbers have no gaps and no duplicates if the result is written in one commit.
+        `counted` holds the messages that are already numbered. `by` is the column that identifies a sequence. `order_by` should be unique
+        within a sequence.
     -#}
     select
         {{ messages }}.*,

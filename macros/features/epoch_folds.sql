@@ -3,7 +3,15 @@
     to_position='null', width='0', previous='null', of_message='null',
     judged_as='null'
 ) -%}
-    {#- An input of the fold in int_resequencer__restarts_folded (row event). The fields that the fold sets start as null. -#}
+    {#-
+        An input of the fold in int_resequencer__restarts_folded (row event). The fields that the fold sets start as null.
+          action      message, fill, drop, terminate, close, reset, clock; or asked, failing, settled (int_resequencer__activity_events)
+          position    the counter value instead, if the counter wraps; a drop reaches up to to_position
+          width       how many numbers the message covers after its own (span_to)
+          previous    the position that the message names as its predecessor
+          of_message  the message that is failing or settled
+          judged_as   an earlier run's finding about the message
+    -#}
     cast(named_struct(
         'arrival_moment', {{ arrival_moment }}, 'action', {{ action }}, 'position', {{ position }},
         'deadline_us', {{ deadline_us }}, 'is_last', {{ is_last }},
@@ -15,7 +23,10 @@
 {%- endmacro %}
 
 {% macro held_entry(of, number, came_us) -%}
-    {#- A held message or filled number as a row `held`, for the fold of int_resequencer__restarts_folded. -#}
+    {#-
+        A held message or filled number as a row `held`, for the fold of int_resequencer__restarts_folded. `of` is the prefix of its
+        columns, with the dot, or empty. `number` is its unwrapped position. `came_us` is its effective arrival.
+    -#}
     struct(
         {{ number }} + {{ of }}width as position, {{ number }} as first,
         if(rules.linked_by = 'previous', {{ of }}previous + 1, {{ number }}) as follows_from,
@@ -40,7 +51,8 @@
 {% macro unwrapped_number(counter, reference) -%}
     {#-
         Unwraps a counter, relative to `reference`: up to `backward` behind it, up to `forward` ahead of it, or else on the nearer side.
-        Without these limits the nearer side wins, and exactly half the range counts as behind (RFC 1982).
+        Without these limits the nearer side wins, and exactly half the range counts as behind (RFC 1982). A null reference leaves the
+        counter unchanged.
     -#}
     {%- set size %}(rules.wrap_at - rules.wrap_to){% endset -%}
     {%- set ahead %}pmod({{ counter }} - {{ reference }}, {{ size }}){% endset -%}
@@ -59,6 +71,9 @@
 {%- endmacro %}
 
 {% macro is_too_far_ahead(number, reference, distance) -%}
-    {#- Whether a position is more than a distance (in numbers) ahead of another. It is false if the limit overflows 64 bits. -#}
+    {#-
+        Whether a position is more than a distance (in numbers) ahead of another. It is false if an argument is null, or if the limit
+        overflows 64 bits.
+    -#}
     coalesce({{ number }} > try_add({{ reference }}, {{ distance }} div rules.step), false)
 {%- endmacro %}

@@ -66,9 +66,9 @@
 
 {% macro _spark_error_message(detail, raw_record, fields) -%}
     {#-
-        Spark's own error message for the expression and values in a failure's detail (macro _expression_error_detail). None if the values were too long to be
-        stored, or do not cause the error alone. Spark evaluates constants while planning, and EXPLAIN returns the resulting error. `fields`
-        are the fields that records are decoded with.
+        Spark's own error message for the expression and values in a failure's detail (macro _expression_error_detail). None if the values
+        were too long to be stored, or do not cause the error alone. Spark evaluates constants while planning, and EXPLAIN returns the
+        resulting error. `fields` are the fields that records are decoded with.
     -#}
     {%- set named = modules.re.match('(?s)(\\w+)' ~ expression_error_phrase() ~ '(.*?)(?:, where (\\{.*\\}))?$', detail) -%}
     {%- set column = named.group(1) if named else none -%}

@@ -52,7 +52,8 @@
 {% macro _bisect_records(computed, stretch, low, high, found) -%}
     {#-
         Finds the records that cause a Spark error among those of a range with a hash from `low` to `high`. Adds each to
-        resequencer__set_aside and to `found`. Hashes are spread evenly, so halving the hashes halves the records.
+        resequencer__set_aside and to the list `found`, as {error, record}. Hashes are spread evenly, so halving the hashes halves the
+        records. `stretch` is the range, as SQL over intake_cursor.
     -#}
     {%- if found | length <= settings().max_undecodable and _error_in_records(computed, stretch, low, high) is not none -%}
         {%- set least, most, record = run_query(
@@ -77,8 +78,8 @@
 
 {% macro _error_in_records(computed, stretch, low, high) -%}
     {#-
-        The Spark error from evaluating `computed` (_computed_records_relation) on the records of a range with a hash from `low` to `high`, or
-        none.
+        The Spark error from evaluating `computed` (_computed_records_relation) on the records of a range with a hash from `low` to `high`,
+        or none.
     -#}
     {%- do return(adapter.error_of(
         'select max(length(computed)) from ' ~ computed ~ ' where ' ~ stretch
@@ -98,7 +99,8 @@
         {%- do adapter.cache_added(table) -%}
     {%- endif -%}
     {%- set values = [
-        hash, sql_text(_record_settings_hash()), sql_text('the record' ~ expression_error_phrase() ~ 'it: ' ~ error), sql_text(record), 'current_timestamp()'
+        hash, sql_text(_record_settings_hash()), sql_text('the record' ~ expression_error_phrase() ~ 'it: ' ~ error),
+        sql_text(record), 'current_timestamp()'
     ] -%}
     {%- do run_query('insert into ' ~ table ~ ' values (' ~ values | join(', ') ~ ')') -%}
     {%- do exceptions.warn(
@@ -107,7 +109,10 @@
 {%- endmacro %}
 
 {% macro _replace_decoder(is_searching) -%}
-    {#- Recreates the decoder's view within a run. The view gets no hash of its definition, so the next run creates it again. -#}
+    {#-
+        Recreates the decoder's view within a run. The view gets no hash of its definition, so the next run creates it again. With
+        `is_searching`, the view omits the window that numbers identical rows, so that Spark can filter it.
+    -#}
     {%- set decoder = graph.nodes['model.resequencer.stg_resequencer__records'] -%}
     {%- do graph.update({'_resequencer_is_searching': is_searching}) -%}
     {%- set query = adapter.nest_steps(render(decoder.raw_code)) -%}
@@ -164,7 +169,10 @@
 {%- endmacro %}
 
 {% macro _former_patterns() -%}
-    {#- Like _subscription_patterns, but for all past versions. None unless this run is a rebuild that routes by those versions. -#}
+    {#-
+        Like _subscription_patterns, but for all past versions. The list is empty unless this run is a rebuild that routes by those
+        versions.
+    -#}
     {%- set versions = model_relation('resequencer__subscription_versions') -%}
     {%- set former = [] -%}
     {%- if flags.FULL_REFRESH and settings().route_by != 'newest' and versions is not none -%}

@@ -54,7 +54,8 @@
 
 {% macro landing_records(landing, files, with_values=false) -%}
     {#-
-        The records of the new files. Rows of a table also have cursor and kind (table_records).
+        The records of the new files. Rows of a table also have cursor and kind (table_records). `with_values` fills the column
+        record_values of Parquet and Avro records (_record_values).
           file_path, place  place ascends along the file
           raw_record        the record's text
           record_json       the record as a JSON object, where raw_record is not that itself
@@ -125,6 +126,7 @@
 {%- endmacro %}
 
 {% macro no_records() -%}
+    {#- A query without rows, with the columns file_path, place, raw_record and record_json of landing_records. -#}
     select
         cast(null as string) as file_path,
         cast(null as bigint) as place,
@@ -134,6 +136,7 @@
 {%- endmacro %}
 
 {% macro file_paths(files) -%}
+    {#- The paths of files as SQL literals, separated by commas. -#}
     {%- set paths = [] -%}
     {%- for file in files -%}{%- do paths.append(sql_text(file.path)) -%}{%- endfor -%}
     {%- do return(paths | join(', ')) -%}

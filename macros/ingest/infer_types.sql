@@ -3,7 +3,8 @@
     {%- set fields = _merge_fields(known, _infer_fields(landing, files)) -%}
     {#- A single record may be the reason why an expression does not accept a type. -#}
     {%- set checked = record_fields(fields) -%}
-    {%- if landing.format in ['json', 'kafka', 'parquet', 'avro'] and first_invalid_column(resolve_field_types(checked), checked) is not none -%}
+    {%- if landing.format in ['json', 'kafka', 'parquet', 'avro']
+        and first_invalid_column(resolve_field_types(checked), checked) is not none -%}
         {%- set others = _infer_fields(landing, files, has_objects=true) if landing.format in ['parquet', 'avro']
             else _most_common_types(_record_texts(landing, files), mapped_field_names()) -%}
         {%- do fields.update(_merge_fields(known, others)) -%}
@@ -177,7 +178,7 @@
 {%- endmacro %}
 
 {% macro _merge_types(first, second) -%}
-    {#- The narrowest Spark type that holds the values of a column in two CSV files. It is string if no other type does. -#}
+    {#- The narrowest Spark type that holds the values of two types. It is string if no other type does. -#}
     {%- if 'void' in [first, second] -%}
         {%- do return(second if first == 'void' else first) -%}
     {%- endif -%}
@@ -222,7 +223,9 @@
     {%- set depth = "aggregate(" ~ brackets
         ~ ", named_struct('now', 0, 'most', 0), (_n, _bracket) -> transform(array(_n.now + if(_bracket = '<', 1, -1)),"
         ~ " _now -> named_struct('now', _now, 'most', greatest(_n.most, _now)))[0], _n -> _n.most)" -%}
-    {%- do return('case when bracket_count <= ' ~ _max_type_depth() ~ ' or ' ~ depth ~ ' <= ' ~ _max_type_depth() ~ ' then ' ~ field ~ ' end') -%}
+    {%- do return(
+        'case when bracket_count <= ' ~ _max_type_depth() ~ ' or ' ~ depth ~ ' <= ' ~ _max_type_depth() ~ ' then ' ~ field ~ ' end'
+    ) -%}
 {%- endmacro %}
 
 {% macro _type_of_variant(schema) -%}

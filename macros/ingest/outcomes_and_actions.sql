@@ -32,8 +32,8 @@
 
 {% macro new_input_records(source, known) -%}
     {#-
-        The new rows of one source of `plan_input_ingest`. For files, these are their records, a manifest row per file, and an `unreadable` row per
-        broken file. For a relation, they are the rows that are not in `known` (the table of inputs, or none).
+        The new rows of one source of `plan_input_ingest`. For files, these are their records, a manifest row per file, and an `unreadable`
+        row per broken file. For a relation, they are the rows that are not in `known` (the table of inputs, or none).
     -#}
     {%- set fields = row_fields()[input_row_name()] -%}
     {%- if source.input.relation is not none %}

@@ -113,7 +113,8 @@
         The batch after which a table's groups are merged, or none if no merge is due or there is only one group. Every
         resequencer__tidy_every-th batch completes a group, which reaches back to the previous group. Groups of fewer than
         resequencer__tidy_every batches are merged. Once resequencer__tidy_every squared batches follow the last group of that width, all of
-        them are merged. The next merge therefore picks up whatever a crash left unmerged.
+        them are merged. The next merge therefore picks up whatever a crash left unmerged. `column` is the partition column that holds the
+        batch. `one_row_each` is a SQL condition that selects at least one row of each partition.
     -#}
     {%- set every = settings().tidy_every -%}
     {%- if number is none or number == 0 or number % every != 0 -%}
@@ -137,9 +138,9 @@
 
 {% macro _merge_partitions(relation, after, number, column, kinds, kind_column) -%}
     {#-
-        Merges the partitions of the batches after `after` (_merge_start) up to `number` into one, named after the newest. A row is therefore
-        written at most three times, and the number of files grows by one per resequencer__tidy_every squared batches. The merge is one
-        commit, and does not block other writers.
+        Merges the partitions of the batches after `after` (_merge_start) up to `number` into one, named after the newest. A row is
+        therefore written at most three times, and the number of files grows by one per resequencer__tidy_every squared batches. The merge
+        is one commit, and does not block other writers. Only `column` changes, and only in rows whose `kind_column` is in `kinds`.
     -#}
     {%- set merged = kind_column ~ ' in ' ~ sql_texts(kinds) ~ ' and ' ~ column ~ ' > ' ~ after ~ ' and ' ~ column ~ ' <= ' ~ number -%}
     {#- The insert matches columns by position, and columns that a later release added come after the partition columns. -#}

@@ -40,7 +40,9 @@ where
         {%- if batch is none -%}
             {%- do restore_spark_conf(setting) -%}
         {%- elif not batch.is_idle -%}
-            {%- do override_spark_conf(setting, 'batch ' ~ batch.number ~ ' of a run since ' ~ (run_started_at.timestamp() * 1000000) | int) -%}
+            {%- do override_spark_conf(
+                setting, 'batch ' ~ batch.number ~ ' of a run since ' ~ (run_started_at.timestamp() * 1000000) | int
+            ) -%}
         {%- endif -%}
     {%- endif -%}
 {%- endmacro %}

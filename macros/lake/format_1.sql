@@ -255,7 +255,7 @@ where not is_open
 {% macro _state_from_format_1(ingest_of) -%}
     {#-
         The state of a sequence (row sequence_state) as SQL over a row of ledger_from_format_1. Fields of modes that format 1 lacked are
-        null.
+        null. `ingest_of` is SQL for the ingest of an intake position, with {} for the position.
     -#}
     {%- set gate = row_of('delivery_state',
         waiting='head.gate.waiting', awaited='head.gate.awaited', is_awaiting='head.gate.is_awaiting',

@@ -98,7 +98,10 @@
 {%- endmacro %}
 
 {% macro routed_batch_fields(from_, to_) -%}
-    {#- The fields of a batch of the ledger that only lakes with subscriptions have, as arguments of named_struct. -#}
+    {#-
+        The fields of a batch of the ledger that only lakes with subscriptions have, as arguments of named_struct. The batch reads the
+        MessageBox batches after `from_`, up to `to_`.
+    -#}
     {%- if has_subscriptions() -%}, 'routed_from', cast({{ from_ }} as bigint), 'routed_to', cast({{ to_ }} as bigint){%- endif -%}
 {%- endmacro %}
 

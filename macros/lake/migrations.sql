@@ -76,7 +76,10 @@
 {%- endmacro %}
 
 {% macro add_passthrough_column(ledger, last) -%}
-    {#- `last` has the ledger's columns, so a usual run needs no query. The new column is one commit, which rewrites no file. -#}
+    {#-
+        Adds the column passthrough to the ledger on first use, and notes for ledger_has_passthrough whether it was stored. `last` has the
+        ledger's columns, so a usual run needs no query. The new column is one commit, which rewrites no file.
+    -#}
     {%- if ledger is not none -%}
         {%- set is_stored = ',passthrough:' in last.columns if last and not is_format_1(last) else _has_passthrough_column(ledger) -%}
         {%- if passthrough_columns() and not is_stored -%}

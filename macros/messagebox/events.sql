@@ -2,7 +2,7 @@
     {#-
         The position of an event in the total order: time, whether it is late, the run that loaded it if late, rank, own time, intake,
         place. An event at or before the previous run's clock is late, and takes that clock as its time. `turn` orders several events of one
-        action.
+        action. `rank` is 0 for settings, 1 for deliveries, 2 for actions and 3 for messages.
     -#}
     cast(named_struct(
         'us', greatest({{ own_us }}, {{ clock_before }}), 'is_late', case when {{ own_us }} <= {{ clock_before }} then 1 else 0 end,
@@ -22,7 +22,7 @@
 {%- endmacro %}
 
 {% macro is_in_messagebox_batch(at) -%}
-    {#- Whether an event at this place happens in the batch (alias wave). -#}
+    {#- Whether an event at this place happens in the batch (int_resequencer__box_batch, with the alias wave). -#}
     ({{ at }} < wave.until_place and (wave.from_place is null or {{ at }} >= wave.from_place))
 {%- endmacro %}
 
@@ -57,7 +57,10 @@
 {%- endmacro %}
 
 {% macro messagebox_input_fault() -%}
-    {#- The problem with a MessageBox delivery or action on its own, as struct(reason, detail). Null if it is valid. -#}
+    {#-
+        The problem with a MessageBox delivery or action on its own, as struct(reason, detail). Null if it is valid. It reads the columns of
+        int_resequencer__box_outcomes_and_actions.
+    -#}
     {%- set actions = [
         'enlist', 'start', 'stop', 'unenlist', 'subscribe', 'unsubscribe', 'ready', 'begin', 'dehydrate', 'break', 'suspend', 'resume',
         'complete',

@@ -1,8 +1,8 @@
 {% macro index_keys(predicates) -%}
     {#-
         SQL for the index keys of a predicate group: a list of struct(operator, property, type, keys). These are all its equalities, or else
-        its shortest list of values, or else the pieces that a numeric interval touches (_interval_index_keys). A group with none of these has
-        an empty list, and is evaluated for every message.
+        its shortest list of values, or else the pieces that a numeric interval touches (_interval_index_keys). A group with none of these
+        has an empty list, and is evaluated for every message.
     -#}
     {%- set keys -%} array_distinct(transform(p.operands, o -> {{ _lookup_text('o.type', 'o.value') }})) {%- endset -%}
     coalesce(
@@ -47,8 +47,9 @@
 
 {% macro index_signatures() -%}
     {#-
-        The signatures in use, as lists of {property, type}. A signature is the properties in a group's equalities, by which messages look
-        up their candidates. Only the 32 most frequent are indexed. A group with another signature is evaluated for every message.
+        The signatures in use, as [{text, parts: [{property, type}]}]. A signature is the properties in a group's equalities, by which
+        messages look up their candidates. Only the 32 most frequent are indexed. A group with another signature is evaluated for every
+        message.
     -#}
     {%- do return(asked_once('signatures', _query_signatures)) -%}
 {%- endmacro %}

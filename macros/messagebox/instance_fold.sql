@@ -230,7 +230,9 @@
 {% macro new_reference(event, target, founds) -%}
     {#-
         SQL for a message's new reference to an instance (row `reference`). Its status code is 8 if the instance is suspended, 2 if the
-        subscription is stopped, and otherwise 1. Stopping affects only activation, so a convoy still gets its later messages.
+        subscription is stopped, and otherwise 1. Stopping affects only activation, so a convoy still gets its later messages. `target` is a
+        struct of the instance's key (instance), its state (held_in, null if the message creates it) and its founder. `founds` is the SQL
+        condition that the message creates it.
     -#}
     {%- set e, k = event, target -%}
     {%- set code -%}

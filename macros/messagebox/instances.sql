@@ -86,8 +86,8 @@
 
 {% macro state_after_followers(state, leader, followers) -%}
     {#-
-        SQL for the state of a convoy (row `life`) after messages that follow the message `leader` into its instance. To save memory,
-        each of the `followers` has only the fields in which it differs from that event.
+        SQL for the state of a convoy (row `life`) after messages that follow the message `leader` into its instance. The leader's reference
+        must be the last of `state`. To save memory, each of the `followers` has only the fields in which it differs from that event.
     -#}
     {%- set types = box_types() -%}
     {%- set target -%}

@@ -47,8 +47,8 @@
 
 {% macro properties_to_match() -%}
     {#-
-        SQL for the promoted properties of a publication that routing reads. Picking a few costs far less than building all of them.
-        A Service Bus filter can read any property.
+        SQL for the promoted properties of a publication that routing reads. Picking a few costs far less than building all of them. A
+        Service Bus filter can read any property. A value in the map can be null.
     -#}
     {%- set names = messagebox_run().get('properties') -%}
     {%- if names is none or names | length > 16 or filters_in_use() -%}{%- do return('publications.promoted') -%}{%- endif -%}

@@ -1,8 +1,9 @@
 {% macro predicate_holds(predicate, properties, numbers) -%}
     {#-
         SQL, never null: whether a message with these properties (a map) meets a predicate (row `predicate` of box_types, after
-        with_typed_operands). `numbers` are its numeric properties (numeric_properties). It is evaluated only for a message's candidates, because Spark
-        interprets it.
+        with_typed_operands). `numbers` are its numeric properties (numeric_properties). It is evaluated only for a message's candidates,
+        because Spark interprets it. A missing or null property satisfies only `exists: false`. A value of the wrong type satisfies only
+        `exists`.
     -#}
     {%- set value, operator = properties ~ '[' ~ predicate ~ '.property]', predicate ~ '.operator' -%}
     {%- set sign = _compare_with_operand(value, 'operand', operator, numbers ~ '[' ~ predicate ~ '.property]') -%}
@@ -33,8 +34,8 @@
 
 {% macro _compare_with_operand(value, operand, operator, number) -%}
     {#-
-        Compares a property with an operand (with_typed_operands): -1, 0 or 1, or null if the property does not convert to its type. `number` is
-        the property as a number, if it is one. For an operator that tests part of a string or number, 0 means that it holds.
+        Compares a property with an operand (with_typed_operands): -1, 0 or 1, or null if the property does not convert to its type.
+        `number` is the property as a number, if it is one. For an operator that tests part of a string or number, 0 means that it holds.
     -#}
     {%- set text %}if({{ operand }}.ignore_case, lower({{ value }}), {{ value }}){% endset -%}
     case
@@ -70,14 +71,19 @@
 {%- endmacro %}
 
 {% macro numeric_properties(properties, names) -%}
-    {#- The named properties of a message (a map) that are numbers, parsed once for all predicates that compare them. -#}
-    map_from_arrays({{ names }}, transform({{ names }}, name -> {{ with_value('value', properties ~ '[name]', as_operand_type('number', 'value')) }}))
+    {#-
+        The named properties of a message (a map) as decimals, parsed once for all predicates that compare them. A value that is not a
+        number is null.
+    -#}
+    map_from_arrays({{ names }}, transform({{ names }}, name -> {{ with_value(
+        'value', properties ~ '[name]', as_operand_type('number', 'value')
+    ) }}))
 {%- endmacro %}
 
 {% macro correlation_key(names, values_) -%}
     {#-
-        The correlation key by which convoys and instances are found. The arguments are SQL for an array of names and for a map that has
-        them all.
+        The correlation key by which convoys and instances are found: the named values as JSON, sorted by name. The arguments are SQL for an
+        array of names and for a map that has them all.
     -#}
     to_json(map_from_arrays(array_sort({{ names }}), transform(array_sort({{ names }}), name -> {{ values_ }}[name])))
 {%- endmacro %}

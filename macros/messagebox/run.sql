@@ -6,6 +6,7 @@
           last                         the number of the newest batch, or none before the first
           arrivals_from, arrivals_to   the range with new arrivals: after `from` (none: no bound), up to `to` (none: there are none)
           inputs_from, inputs_to       the same for deliveries and actions
+          arrivals_new, inputs_new     the positions after which this run is the first to read them
           waiting                      the intakes of messages that were ahead of the clock and are now due
           asks_again                   there are `reroute` or `backfill` actions, each of which starts a batch
           names_messages               there are outcomes that name a message by its uid
@@ -15,6 +16,7 @@
           properties                   the properties that any version of a subscription matches or correlates by
           is_idle                      there is nothing to route, and nothing was reported
           is_rebuild                   --full-refresh
+          is_continued                 the previous run was interrupted between two batches
     -#}
     {%- do return(asked_once('messagebox', _plan_messagebox_run)) -%}
 {%- endmacro %}

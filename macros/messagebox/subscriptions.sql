@@ -31,7 +31,10 @@
 {%- endmacro %}
 
 {% macro next_subscription_status() -%}
-    {#- The status of a subscription (`state`) after a change of the settings or an action that is possible (`event`). -#}
+    {#-
+        The status of a subscription (`state`) after a change of the settings or an action that is possible (`event`). New settings change
+        the status only if their own status field has changed.
+    -#}
     case when event.is_removed then 'removed'
         when event.what = 'settings' and state.status <> 'removed' and state.wanted = event.wanted then state.status else event.wanted end
 {%- endmacro %}

@@ -22,7 +22,10 @@
 {%- endmacro %}
 
 {% macro messagebox_row(values) -%}
-    {#- The select list of a row of resequencer__messagebox: `values` {column: expression}, null elsewhere. -#}
+    {#-
+        The select list of a row of resequencer__messagebox: `values` {column: expression}, null elsewhere. batch_id and batch_group default
+        to the number of the batch (alias wave).
+    -#}
     {%- set given = dict(
         values, batch_id='(select this_wave.number from wave as this_wave)', batch_group='(select this_wave.number from wave as this_wave)'
     ) -%}

@@ -1,7 +1,8 @@
 {% macro message_hops(message_id, ruleset=none, sequence=none) -%}
     {#-
         A query with one row per hop of a message, in order: ruleset, sequence_id, at, hop, what, batch_id. It covers all messages with this
-        id, or those of one ruleset and sequence. Use it with `dbt show --inline`; `resequencer why` prints it. It reads the ledger's history.
+        id, or those of one ruleset and sequence. Use it with `dbt show --inline`; `resequencer why` prints it. It reads the ledger's
+        history.
     -#}
     {%- set ledger, arrivals, attempts = model_relation('resequencer__ledger'), model_relation('resequencer__arrivals'),
         model_relation('resequencer__delivery_attempts') -%}

@@ -7,7 +7,8 @@
         'ruleset', 'sequence_id', 'message_id', 'sequence_number', 'sort_key', 'arrived_at', 'is_last', 'message_type', 'properties',
         'body', 'batch_id'
     ] %}
-        {{ public_sequence_number(of) if of_ledger and column == 'sequence_number' else (of ~ '.' if of else '') ~ column }}{{ ',' if not loop.last }}
+        {{ public_sequence_number(of) if of_ledger and column == 'sequence_number'
+            else (of ~ '.' if of else '') ~ column }}{{ ',' if not loop.last }}
     {%- endfor %}
 {%- endmacro %}
 
@@ -15,7 +16,7 @@
     {#-
         Ledger rows with the contents of their messages, as a relation. Without subscriptions, the ledger stores the contents. With
         subscriptions, they are stored once in resequencer__arrivals, and looked up by intake and place in `records`. That defaults to the
-        model; hooks pass the relation.
+        model; hooks pass the relation, because they cannot ref() a model.
     -#}
     {%- if not has_subscriptions() -%}{{- return(ledger) -}}{%- endif -%}
     {%- set contents = ['properties', 'body', 'raw_record'] -%}

@@ -1,8 +1,9 @@
 {% macro delivery_fold(start, reports, actions, number, ended, until) -%}
     {#-
-        Follows the delivery of one message: a fold over its outcomes (`reports`) and operator `actions`, from `start` (row course) to
-        the moment `until`. `ended` is when its epoch ends, or null. An outcome counts when it is reported, but not before the message
-        is sent. Reads the columns on_failure, max_attempts and retry_us. The steps:
+        Follows the delivery of one message: a fold over its outcomes (`reports`) and operator `actions`, from `start` (row course) to the
+        moment `until`. `ended` is when its epoch ends, or null. An outcome counts when it is reported, but not before the message is sent.
+        `reports` and `actions` are arrays of row report. Actions name the message by `number`. Reads the columns on_failure, max_attempts
+        and retry_us. The steps:
           send       send an attempt that is due; before each report, one can fall due per reported failure
           wait       a failure that was reported before its attempt ends that attempt as soon as it is sent
           failed, delivered, skip, resume, resend   apply the report

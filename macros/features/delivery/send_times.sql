@@ -3,6 +3,9 @@
         When a message is sent. With acknowledged delivery, that is once all earlier messages are settled. Otherwise it is when the message
         is ready, or at the end of the stop that this moment falls into. Stops are visited in order of their start, so one pass finds the
         first moment outside all of them.
+          holds        the periods that block its sequence (an array of row hold)
+          floor        the earliest moment at which it can be sent
+          ends_before  how many actions that end the sequence preceded its arrival
     -#}
     case
         when is_acknowledged then greatest(

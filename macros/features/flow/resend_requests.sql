@@ -1,8 +1,8 @@
 {% macro resend_request_rows(run) -%}
     {#-
-        The requests after this run. New ones are at their first attempt. While numbers are missing, an open request is repeated when due,
-        and given up after its last attempt. It is kept while they are missing, so that they are not requested again. Once nothing is
-        missing, it is answered, or given up if some numbers will never arrive.
+        A query over `chunked`: the requests after this run (plan_resend_run). New ones are at their first attempt. While numbers are
+        missing, an open request is repeated when due, and given up after its last attempt. It is kept while they are missing, so that they
+        are not requested again. Once nothing is missing, it is answered, or given up if some numbers will never arrive.
     -#}
     {%- set is_due = "status <> 'given_up' and next_attempt_us <= clock_us" -%}
     {%- set is_asked = 'is_missing and ' ~ is_due ~ ' and attempt < ' ~ settings().resend.attempts -%}
@@ -42,7 +42,10 @@
 {%- endmacro %}
 
 {% macro ranges_and_requests() -%}
-    {#- One relation with the rows of `ranges`, the rows of `carried`, and one row per sequence. -#}
+    {#-
+        One relation with the rows of `ranges`, the rows of `carried`, and one row per sequence. It also reads `reported`, `windows` and
+        `closed`.
+    -#}
     {%- set unknown = 'cast(null as bigint)' -%}
     select
         'range' as kind,
@@ -85,9 +88,9 @@
 
 {% macro ranges_with_neighbors() -%}
     {#-
-        One row per range, open request and sequence, with what each row needs from its neighbors. A range is sorted by its start and a
-        request by its end. So a range that overlaps a request comes at or before it, and only the next request can cover the start of a
-        range. Ranges do not overlap each other, and neither do requests.
+        A query over `line` (ranges_and_requests) with one row per range, open request and sequence, with what each row needs from its
+        neighbors. A range is sorted by its start and a request by its end. So a range that overlaps a request comes at or before it, and
+        only the next request can cover the start of a range. Ranges do not overlap each other, and neither do requests.
           open_end, skipped_end  the end of the last range that starts at or before this row, if that range is open or skipped
           next_request           the start of the next request
     -#}
@@ -114,10 +117,10 @@
 
 {% macro unrequested_chunks() -%}
     {#-
-        Splits the unrequested parts of missing ranges into chunks. A part runs from the start of a range, or from a request that ends in
-        it, to the next request or the end of the window. Chunks are cut at multiples of resequencer__resend.chunk from the start of the
-        sequence, so that filling one chunk changes no other. The nearest come first, up to resequencer__resend.most open requests, however
-        large a gap is. Decimals keep differences of bigints from overflowing.
+        Splits the unrequested parts of missing ranges into chunks. It reads `standing` (ranges_with_neighbors). A part runs from the start
+        of a range, or from a request that ends in it, to the next request or the end of the window. Chunks are cut at multiples of
+        resequencer__resend.chunk from the start of the sequence, so that filling one chunk changes no other. The nearest come first, up to
+        resequencer__resend.most open requests, however large a gap is. Decimals keep differences of bigints from overflowing.
     -#}
     {%- set most = settings().resend.most -%}
     {%- set width = 'cast(step as decimal(20, 0)) * ' ~ settings().resend.chunk -%}

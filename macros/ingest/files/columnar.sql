@@ -35,14 +35,15 @@
     {{ 'union all' if not loop.last }}
     {%- endfor -%}
     {%- endset -%}
-    {{- _with_partition_fields(records, files) if readers else 'select *, ' ~ no_values ~ ' as record_values from (' ~ no_records() ~ ')' -}}
+    {{- _with_partition_fields(records, files) if readers
+        else 'select *, ' ~ no_values ~ ' as record_values from (' ~ no_records() ~ ')' -}}
 {%- endmacro %}
 
 {% macro columnar_groups(files) -%}
     {#-
         Groups Parquet or Avro files into lists that Spark reads together. All files form one group unless reading them failed
-        (flag_corrupt_files). Then they are grouped by their columns, up to the number that _landing_reader can name, beyond which Spark would
-        list the whole folder. A faulty file is read alone. Files that Python reads are grouped by their view.
+        (flag_corrupt_files). Then they are grouped by their columns, up to the number that _landing_reader can name, beyond which Spark
+        would list the whole folder. A faulty file is read alone. Files that Python reads are grouped by their view.
     -#}
     {%- set groups, alike, by_view = [], {}, {} -%}
     {%- for file in files if file.reader != 'nobody' -%}

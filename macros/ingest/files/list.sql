@@ -48,7 +48,9 @@
                 ))
             end as as_known
             {%- endif %}
-        from ({{ listing if manifest is none else _with_earlier_reads(listing, landing, place, manifest, modified_us, has_states) }}) as listing
+        from ({{ listing if manifest is none else _with_earlier_reads(
+            listing, landing, place, manifest, modified_us, has_states
+        ) }}) as listing
         where state <> 'hidden'
         {%- if manifest is not none %}
             and (
@@ -213,7 +215,9 @@
     {%- set problem = query_error(query) -%}
     {%- if problem is none -%}
         {%- do return(run_query(query).rows) -%}
-    {%- elif 'PATH_NOT_FOUND' not in problem or (place.folder.scheme == 'file' and not place.is_glob and not place.obstacles.get('detour')) -%}
+    {%- elif 'PATH_NOT_FOUND' not in problem or (
+        place.folder.scheme == 'file' and not place.is_glob and not place.obstacles.get('detour')
+    ) -%}
         {%- do setting_error(
             landing.setting, 'cannot be read: ' ~ problem, 'use an existing folder, file or glob, with options that Spark supports'
         ) -%}

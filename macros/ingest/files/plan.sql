@@ -25,7 +25,9 @@
         {%- endif -%}
     {%- endfor -%}
     {%- set reader = _reader_settings(landing) if surveyed else none -%}
-    {%- set plans = adapter.survey_files(reader, surveyed, _remote_file_contents(landing, surveyed, skips_faulty=true)) if surveyed else {} -%}
+    {%- set plans = adapter.survey_files(
+        reader, surveyed, _remote_file_contents(landing, surveyed, skips_faulty=true)
+    ) if surveyed else {} -%}
     {%- set by_schema = {} -%}
     {%- for file in surveyed -%}
         {%- set plan = plans.get(file.path) -%}
@@ -64,7 +66,9 @@
     {%- endif -%}
     {%- if landing.setting == 'resequencer__landing' -%}
         {%- set unmapped = canonical_columns() | reject('in', settings().columns) | list -%}
-        {%- set mapped = mapped_field_names() + (['_raw'] if modules.re.search('\\b_raw\\b', settings().columns.values() | join(' ')) else []) -%}
+        {%- set mapped = mapped_field_names() + (
+            ['_raw'] if modules.re.search('\\b_raw\\b', settings().columns.values() | join(' ')) else []
+        ) -%}
     {%- else -%}
         {%- set unmapped, mapped = row_fields()[input_row_name()] | map('replace', '`', '') | list, [] -%}
     {%- endif -%}
@@ -76,7 +80,10 @@
 {%- endmacro %}
 
 {% macro _remote_file_contents(landing, files, skips_faulty=false) -%}
-    {#- A query of file_path and content of remote files, which Python cannot open itself. None for local files. -#}
+    {#-
+        A query of file_path and content of remote files, which Python cannot open itself. None for local files. `skips_faulty` leaves out a
+        file that cannot be fetched.
+    -#}
     {%- if files[0].place.folder.scheme == 'file' -%}
         {%- do return(none) -%}
     {%- endif -%}

@@ -67,5 +67,6 @@
 {%- endmacro %}
 
 {% macro _no_files(table) -%}
+    {#- The empty list that `cached` starts with. The argument gives each table a list of its own. -#}
     {%- do return([]) -%}
 {%- endmacro %}

@@ -52,8 +52,8 @@
 {% macro _kafka_ranges_by_offsets(landing, partitions) -%}
     {#-
         The unread range of each partition, from the offsets that Kafka reported: the partitions with first, next and contents
-        (_kafka_range_statistics). A range ends at the partition's end, so it includes transaction markers and aborted records, and their deletion is
-        no loss later. first and next are none while a partition has no record since startingTimestamp.
+        (_kafka_range_statistics). A range ends at the partition's end, so it includes transaction markers and aborted records, and their
+        deletion is no loss later. first and next are none while a partition has no record since startingTimestamp.
     -#}
     {%- set ranges = [] -%}
     {%- for one in partitions -%}
@@ -117,7 +117,9 @@
         {%- for one in partitions if one.path not in offsets -%}
             {%- do ranges.append(dict(one, first=none, next=[one.start or 0, 0] | max)) -%}
         {%- endfor -%}
-        {%- set problem = query_error('select offset from ' ~ create_kafka_range_view(landing, ranges, {'startingTimestamp': timestamp})) -%}
+        {%- set problem = query_error(
+            'select offset from ' ~ create_kafka_range_view(landing, ranges, {'startingTimestamp': timestamp})
+        ) -%}
         {%- set named = modules.re.search('resolved start offset ([0-9]+) .*? for topic (\\S+) partition ([0-9]+)', problem or '') -%}
         {%- do return(offsets) if not named -%}
         {%- do offsets.update({named[2] ~ '-' ~ named[3]: named[1] | int}) -%}
@@ -135,7 +137,8 @@
     {%- set rows = run_query(
         "select concat(topic, '-', partition) as path, min(offset) as first, max(offset) as last,"
         ~ ' sum(coalesce(octet_length(key), 0) + coalesce(octet_length(value), 0)) as size, unix_micros(max(timestamp)) as newest_us,'
-        ~ ' unix_micros(current_timestamp()) as now_us from ' ~ create_kafka_range_view(landing, ranges, options) ~ ' group by topic, partition'
+        ~ ' unix_micros(current_timestamp()) as now_us from ' ~ create_kafka_range_view(landing, ranges, options)
+        ~ ' group by topic, partition'
     ).rows if ranges else [] -%}
     {%- for row in rows -%}
         {%- do contents.update({row.path: dict(zip(['first', 'last', 'size', 'newest_us', 'now_us'], row.values()[1:] | map('int')))}) -%}

@@ -83,13 +83,14 @@
 {%- endmacro %}
 
 {% macro _text_or_base64(bytes) -%}
+    {#- SQL for bytes as a string: their text if they are valid UTF-8, or else `base64:` and their encoding. -#}
     if(is_valid_utf8(cast({{ bytes }} as string)), cast({{ bytes }} as string), 'base64:' || replace(base64({{ bytes }}), '\r\n'))
 {%- endmacro %}
 
 {% macro create_kafka_range_view(landing, ranges, options={}) -%}
     {#-
-        A view (create_kafka_view) of ranges of partitions, each from `first` to before `next`. As in Spark, first -2 is the earliest offset and
-        next -1 the latest. Where first is none, which holds for all ranges or for none, startingTimestamp applies.
+        A view (create_kafka_view) of ranges of partitions, each from `first` to before `next`. As in Spark, first -2 is the earliest offset
+        and next -1 the latest. Where first is none, which holds for all ranges or for none, startingTimestamp applies.
     -#}
     {%- set partitions, starts, ends = {}, {}, {} -%}
     {%- for range in ranges -%}
@@ -103,8 +104,8 @@
 
 {% macro create_kafka_view(landing, options={}) -%}
     {#-
-        Creates a temporary view of a landing's topics and returns its name. `options` replace the landing's own options, and those that
-        they exclude. A value that is not text becomes JSON.
+        Creates a temporary view of a landing's topics and returns its name. The next call replaces the view. `options` replace the
+        landing's own options, and those that they exclude. A value that is not text becomes JSON.
     -#}
     {%- set all = kafka_options(landing) -%}
     {%- set excluded = (['subscribe', 'subscribepattern', 'assign'] if 'assign' in options or 'subscribePattern' in options else [])

@@ -49,9 +49,10 @@
 
 {% macro _lookback_window(ledger, batch, added) -%}
     {#-
-        The positions from which a run looks for late rows (find_late_rows): {lowest, again_from, since}. `added` is the lowest position that was
-        added to a Delta table since the previous run, if known (_lowest_added_position). Batches are searched from the newest back until one ends
-        below the window, because all earlier ones do too. The rows of batches that resequencer__retain has removed are unknown.
+        The positions from which a run looks for late rows (find_late_rows): {lowest, again_from, since}. `added` is the lowest position
+        that was added to a Delta table since the previous run, if known (_lowest_added_position). Batches are searched from the newest back
+        until one ends below the window, because all earlier ones do too. The rows of batches that resequencer__retain has removed are
+        unknown.
     -#}
     {%- set from, span = batch.arrivals_from, lookback_distance() -%}
     {%- set lowest = [position_below(from, 10 * span), added] | reject('none') | min -%}
@@ -86,7 +87,8 @@
     {%- do return(run_query('
         select cast(min(' ~ cursor_as_bigint('lowest', {'lowest': type}) ~ ") as string)
         from (
-            select try_cast(" ~ map_field("from_json(added.stats, 'minValues map<string,string>').minValues", sql_text(checked.arrivals_cursor))
+            select try_cast(" ~ map_field("from_json(added.stats, 'minValues map<string,string>').minValues",
+                sql_text(checked.arrivals_cursor))
                 ~ ' as ' ~ type ~ ") as lowest
             from (
                 select from_json(value, 'add struct<dataChange: boolean, stats: string>').add as added
@@ -128,10 +130,10 @@
 
 {% macro late_rows(batch, records) -%}
     {#-
-        A query of the table rows that find_late_rows has found: intake, place, known_count (how many equal rows were already loaded), new_count,
-        is_missed. `records` has intake_cursor, intake and place. If loaded rows are no longer in the table, they were changed or are
-        decoded differently. Then only the number of new rows at that position is known (place is null), and they count as missed. A rebuild
-        loads all rows, so it misses none.
+        A query of the table rows that find_late_rows has found: intake, place, known_count (how many equal rows were already loaded),
+        new_count, is_missed. `records` has intake_cursor, intake and place. If loaded rows are no longer in the table, they were changed or
+        are decoded differently. Then only the number of new rows at that position is known (place is null), and they count as missed. A
+        rebuild loads all rows, so it misses none.
     -#}
     (
         select
@@ -176,8 +178,8 @@
 
 {% macro _known_rows_filter(batch) -%}
     {#-
-        A condition for the ledger rows that represent a table row at the positions that find_late_rows checks: verdicts, and rows recorded as
-        missed. A rebuild reads missed rows again if they are identified by more than their count.
+        A condition for the ledger rows that represent a table row at the positions that find_late_rows checks: verdicts, and rows recorded
+        as missed. A rebuild reads missed rows again if they are identified by more than their count.
     -#}
     {%- set bounds = ['intake <= ' ~ batch.highest] -%}
     {%- if batch.lowest is not none -%}

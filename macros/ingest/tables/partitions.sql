@@ -1,8 +1,8 @@
 {% macro new_table_ranges(arrivals, landing, ingest) -%}
     {#-
         The partitions of a table with rows that are not in `arrivals` (none on the first run), in the form of new_landing_files and in
-        order of path: [{number, path, size, modified_us, is_readable, ingest, count, next, …}], with their bounds (_table_bounds). newest is
-        the highest cursor. next is the same, but none if count is 0. size is unknown. modified_us is SQL for the run's clock, or for the
+        order of path: [{number, path, size, modified_us, is_readable, ingest, count, next, …}], with their bounds (_table_bounds). newest
+        is the highest cursor. next is the same, but none if count is 0. size is unknown. modified_us is SQL for the run's clock, or for the
         real time with as_of: newest, whose clock is not known yet. The query only counts rows by cursor and partition.
     -#}
     {%- if not execute -%}
@@ -156,7 +156,7 @@
             'use one of ' ~ fields | join(', ')
         ) -%}
     {%- endfor -%}
-    {#- This macro expression_fails its own error for an unsupported type. -#}
+    {#- cursor_as_bigint raises its own error for an unsupported type. -#}
     {%- set cursor = cursor_as_bigint(landing.cursor, fields) -%}
     {%- for name in landing.by if not modules.re.fullmatch('tinyint|smallint|int|bigint|decimal.*|boolean|string|date', fields[name]) -%}
         {%- do setting_error(
