@@ -1,6 +1,6 @@
 {% macro current_batch() -%}
     {#-
-        The batch of this run. It is computed once per invocation and shared through dbt's `graph`. Unit tests can override it.
+        The batch of this run. It is computed once per invocation. Unit tests can override it.
           number                      the batch number; a rebuild continues the numbering
           clock_us                    its clock, in microseconds since 1970
           previous                    the batch whose carried rows it reads, or none (first run, rebuild)
@@ -13,22 +13,19 @@
           has_closed                  closed sequences exist
           looks_back                  rows of a table were found at or below the cursor (find_late_rows adds further fields)
     -#}
-    {%- set known = graph.get('_resequencer_batch', {}) -%}
-    {%- if known.get('invocation') != invocation_id or not execute -%}
-        {%- set known = {
-            'invocation': invocation_id,
-            'batch': _plan_batch() if settings().batch is none or not execute else _recorded_batch(settings().batch)
-        } -%}
-        {%- do known.update({
-            'actions': context.get('_resequencer_actions', {}), 'bake_times': context.get('_resequencer_bake_times', {}),
-            'bake_periods': context.get('_resequencer_bake_periods', {}),
-        }) -%}
-        {%- if execute -%}{%- do graph.update({'_resequencer_batch': known}) -%}{%- endif -%}
-    {%- endif -%}
-    {%- do context.update({
-        '_resequencer_actions': known.actions, '_resequencer_bake_times': known.bake_times, '_resequencer_bake_periods': known.bake_periods
-    }) -%}
+    {%- set known = cached('batch', _batch_with_context) -%}
+    {%- do context.update(known.context) -%}
     {%- do return(known.batch) -%}
+{%- endmacro %}
+
+{% macro _batch_with_context() -%}
+    {#- The batch, with the entries that its planning has left in this model's context. Other models need them too. -#}
+    {%- set batch = _plan_batch() if settings().batch is none or not execute else _recorded_batch(settings().batch) -%}
+    {%- set known = {'batch': batch, 'context': {}} -%}
+    {%- for name in ['_resequencer_actions', '_resequencer_bake_times', '_resequencer_bake_periods'] -%}
+        {%- do known.context.update({name: context.get(name, {})}) -%}
+    {%- endfor -%}
+    {%- do return(known) -%}
 {%- endmacro %}
 
 {% macro _plan_batch() -%}

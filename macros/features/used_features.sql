@@ -86,7 +86,7 @@
 
 {% macro _is_feature_used(feature) -%}
     {#- The models of a command share one answer. A unit test has vars of its own. -#}
-    {%- set used = used_features() if model.resource_type == 'unit_test' else cached('features_' ~ execute, used_features) -%}
+    {%- set used = used_features() if model.resource_type == 'unit_test' else cached('features', used_features) -%}
     {%- if feature not in used -%}
         {%- do exceptions.raise_compiler_error('The feature ' ~ feature ~ ' is missing in macros/features/used_features.sql.') -%}
     {%- endif -%}
@@ -111,7 +111,7 @@
     {%- if execute and has_session() -%}
         {%- set unused = [] if feature_in_use('delivery_tracking') else ['attempt', 'input'] -%}
         {%- do unused.extend([] if feature_in_use('ranked_keys') else ['key_value', 'last_key_value']) -%}
-        {%- if load_relation(this) is not none or graph.get('_resequencer_row_count', 0) >= settings().compile_from -%}
+        {%- if load_relation(this) is not none or run_cache().get('row_count', 0) >= settings().compile_from -%}
             {%- do adapter.omit_columns(unused) -%}
         {%- endif -%}
     {%- endif -%}

@@ -96,7 +96,7 @@
                     source, open.at, open.sign | upper ~ ' needs values', 'use properties, constants or calculations'
                 ) -%}
             {%- elif open.sign == 'in' -%}
-                {%- do open.choices.append(_comparison_sql('=', open.left, nodes.pop()).sql) -%}
+                {%- do open.choices.append(_comparison_node('=', open.left, nodes.pop()).sql) -%}
                 {%- if sign == ')' -%}
                     {%- do nodes.append({
                         'kind': 'condition', 'sql': '(' ~ ('not ' if open.is_not) ~ '(' ~ open.choices | join(' or ') ~ '))'
@@ -190,7 +190,7 @@
             {%- elif sign in ['+', '-', '*', '/', '%'] -%}
                 {%- set node = _arithmetic_node(sign, left, right) -%}
             {%- else -%}
-                {%- set node = _comparison_sql(sign, left, right) -%}
+                {%- set node = _comparison_node(sign, left, right) -%}
             {%- endif -%}
             {%- do nodes.append(node) -%}
         {%- endif -%}
@@ -230,7 +230,7 @@
     {%- do return(number) -%}
 {%- endmacro %}
 
-{% macro _comparison_sql(sign, left, right) -%}
+{% macro _comparison_node(sign, left, right) -%}
     {#-
         The condition node that compares two values. Its SQL is null (unknown) if their kinds cannot be compared, or if a string does not
         convert to the other kind. Two properties are compared as strings, but < and > compare them as numbers if both are numbers.

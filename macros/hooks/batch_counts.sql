@@ -43,17 +43,15 @@
                 ' (see docs/operations.md)'.format(late, most)
             ) -%}
         {%- endif -%}
-        {%- do graph.update({'_resequencer_came_to': {'invocation': invocation_id, 'batch': batch.number, 'lines': lines}}) -%}
+        {%- do run_cache().update(batch_counts={'batch': batch.number, 'lines': lines}) -%}
         {%- do log_progress('batch ' ~ batch.number ~ ' is committed') -%}
     {%- endif -%}
 {%- endmacro %}
 
 {% macro log_batch() -%}
     {#- Logs the counts of the batch (count_batch) at the end of a run (on-run-end). -#}
-    {%- set come_to = graph.get('_resequencer_came_to', {}) if execute else {} -%}
-    {%- if come_to.get('invocation') == invocation_id -%}
-        {%- for line in come_to.lines -%}
-            {%- do log('resequencer: batch ' ~ come_to.batch ~ ': ' ~ line, info=true) -%}
-        {%- endfor -%}
-    {%- endif -%}
+    {%- set counts = run_cache().get('batch_counts', {}) -%}
+    {%- for line in counts.get('lines', []) -%}
+        {%- do log('resequencer: batch ' ~ counts.batch ~ ': ' ~ line, info=true) -%}
+    {%- endfor -%}
 {%- endmacro %}

@@ -114,9 +114,9 @@
         `is_searching`, the view omits the window that numbers identical rows, so that Spark can filter it.
     -#}
     {%- set decoder = graph.nodes['model.resequencer.stg_resequencer__records'] -%}
-    {%- do graph.update({'_resequencer_is_searching': is_searching}) -%}
+    {%- do run_cache().update(is_searching=is_searching) -%}
     {%- set query = adapter.nest_steps(render(decoder.raw_code)) -%}
-    {%- do graph.pop('_resequencer_is_searching') -%}
+    {%- do run_cache().pop('is_searching') -%}
     {%- do run_query('create or replace view ' ~ model_relation(decoder.name) ~ ' as ' ~ query) -%}
 {%- endmacro %}
 

@@ -46,9 +46,9 @@
     {%- if execute and (files or number > 1 or not settings().columns) -%}
         {%- do check_columns(record_fields(fields)) -%}
     {%- endif -%}
-    {%- do graph.update({
-        '_resequencer_ingest': {'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}
-    }) if execute -%}
+    {%- do run_cache().update(
+        ingest={'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}
+    ) if execute -%}
     {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none, 'clock_us': clock_us}) -%}
 {%- endmacro %}
 
@@ -184,14 +184,14 @@
         The number of the newest ingest after the commit of resequencer__arrivals, or none. From here on, the invocation knows its fields
         (plan_ingest) and need not query the table for them (known_fields).
     -#}
-    {%- set ingest = graph.get('_resequencer_ingest', {}) if execute else {} -%}
-    {%- do ingest.update({'committed_by': invocation_id}) -%}
+    {%- set ingest = run_cache().get('ingest', {}) -%}
+    {%- do ingest.update(is_committed=true) -%}
     {%- do return(ingest.get('number')) -%}
 {%- endmacro %}
 
 {% macro log_ingest() -%}
     {#- Logs how many records resequencer__arrivals has loaded (post-hook). They are counted only if the line is logged. -#}
-    {%- set ingest = graph.get('_resequencer_ingest', {}) if execute else {} -%}
+    {%- set ingest = run_cache().get('ingest', {}) -%}
     {%- if ingest.get('has_files') -%}
         {%- set counted = 'select count(*) from ' ~ this ~ " where kind = 'record' and ingest_batch = " ~ ingest.number -%}
         {%- do log_progress('{:,} records loaded'.format(run_query(counted).rows[0][0] | int) if is_long_run() else '') -%}
@@ -203,8 +203,8 @@
     {%- if not execute -%}
         {%- do return({}) -%}
     {%- endif -%}
-    {%- set ingest = graph.get('_resequencer_ingest', {}) -%}
-    {%- if ingest.get('committed_by') == invocation_id -%}
+    {%- set ingest = run_cache().get('ingest', {}) -%}
+    {%- if ingest.get('is_committed') -%}
         {%- do return(resolve_field_types(record_fields(ingest.fields))) -%}
     {%- endif -%}
     {%- set table = load_relation(arrivals) if arrivals is not none else none -%}

@@ -85,7 +85,7 @@
         {%- if passthrough_columns() and not is_stored -%}
             {%- do run_query('alter table ' ~ ledger ~ ' add columns (passthrough map<string,string>)') -%}
         {%- endif -%}
-        {%- do cached('passthrough', dict).update({'is_stored': is_stored and not flags.FULL_REFRESH}) -%}
+        {%- do run_cache().update(stores_passthrough=is_stored and not flags.FULL_REFRESH) -%}
     {%- endif -%}
 {%- endmacro %}
 

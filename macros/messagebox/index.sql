@@ -51,7 +51,7 @@
         messages look up their candidates. Only the 32 most frequent are indexed. A group with another signature is evaluated for every
         message.
     -#}
-    {%- do return(asked_once('signatures', _query_signatures)) -%}
+    {%- do return(cached('signatures', _query_signatures)) -%}
 {%- endmacro %}
 
 {% macro _query_signatures() -%}

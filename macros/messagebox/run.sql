@@ -18,7 +18,7 @@
           is_rebuild                   --full-refresh
           is_continued                 the previous run was interrupted between two batches
     -#}
-    {%- do return(asked_once('messagebox', _plan_messagebox_run)) -%}
+    {%- do return(cached('messagebox', _plan_messagebox_run)) -%}
 {%- endmacro %}
 
 {% macro _plan_messagebox_run() -%}
@@ -156,7 +156,7 @@
     {%- set cores = run_query(
         'select max(task) + 1 from (select spark_partition_id() as task from range(10000))'
     ).rows[0][0] | int if execute else 1 -%}
-    {{- [graph.get('_resequencer_row_count', 0) // 30000 + 1, cores] | max -}}
+    {{- [run_cache().get('row_count', 0) // 30000 + 1, cores] | max -}}
 {%- endmacro %}
 
 {% macro replays_outcomes() -%}

@@ -43,7 +43,7 @@
     {#-
         The Service Bus filters of subscriptions, as a list of {text, sql}. Each is evaluated for every message, over `columns_of_filters`.
     -#}
-    {%- do return(asked_once('filters', _query_filters)) -%}
+    {%- do return(cached('filters', _query_filters)) -%}
 {%- endmacro %}
 
 {% macro _query_filters() -%}
@@ -78,7 +78,7 @@
 
 {% macro comparable_types() -%}
     {#- The types that predicate values are compared as. Time is omitted if no predicate uses it, because its expression is long. -#}
-    {%- do return(asked_once('comparable_types', _query_comparable_types)) -%}
+    {%- do return(cached('comparable_types', _query_comparable_types)) -%}
 {%- endmacro %}
 
 {% macro _query_comparable_types() -%}

@@ -175,7 +175,7 @@
 
 {% macro schema_fields(schema) -%}
     {#- The columns of a DDL schema: {name: type}. The result is cached, because many models need it. -#}
-    {%- set known = graph.setdefault('_resequencer_schemas', {}) -%}
+    {%- set known = run_cache().setdefault('schemas', {}) -%}
     {%- if schema not in known -%}
         {%- set record = "select from_json('', " ~ sql_text(schema) ~ ') as record' -%}
         {%- set problem = query_error(record) -%}

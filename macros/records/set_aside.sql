@@ -1,4 +1,4 @@
-{% macro set_aside_records() -%}
+{% macro set_aside_hashes() -%}
     {#- The records that are set aside: {Spark error: [record hash]}. No query runs if the lake has none. -#}
     {%- set table = set_aside_table() if execute else none -%}
     {%- set aside = {} -%}

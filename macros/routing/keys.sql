@@ -124,7 +124,7 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro time_number(key_value) -%}
+{% macro time_key_us(key_value) -%}
     {#- A stored time key (row key_value) as whole microseconds since 1970, as SQL. The stored key has nanoseconds after the point. -#}
     {%- do return('cast(floor(' ~ key_value ~ '.first.decimal) as bigint)') -%}
 {%- endmacro %}
@@ -150,6 +150,6 @@
     {%- if not time_key_groups() -%}{%- do return(row ~ 'sequence_number') -%}{%- endif -%}
     {%- do return(
         'coalesce(' ~ row ~ 'sequence_number, case when ' ~ row ~ 'order_group in ' ~ sql_texts(time_key_groups())
-        ~ ' then ' ~ time_number(row ~ 'key_value') ~ ' end) as sequence_number'
+        ~ ' then ' ~ time_key_us(row ~ 'key_value') ~ ' end) as sequence_number'
     ) -%}
 {%- endmacro %}

@@ -4,7 +4,7 @@
         Compiling a ledger query takes seconds, which is more than it saves on a small batch. Applies to the session until
         `restore_codegen`.
     -#}
-    {%- if execute -%}{%- do graph.update({'_resequencer_row_count': row_count}) -%}{%- endif -%}
+    {%- if execute -%}{%- do run_cache().update(row_count=row_count) -%}{%- endif -%}
     {%- if row_count >= settings().compile_from -%}
         {%- do restore_codegen() -%}
     {%- elif execute -%}
@@ -44,7 +44,7 @@
         The number of partitions for a step of this batch: about 60,000 rows each, so that a task needs little memory. It is 16 if a step
         runs alone, without a batch.
     -#}
-    {{- graph.get('_resequencer_row_count', 900000) // 60000 + 1 -}}
+    {{- run_cache().get('row_count', 900000) // 60000 + 1 -}}
 {%- endmacro %}
 
 {% macro tune_spark_for_ledger(begins=true) -%}

@@ -130,8 +130,8 @@
                     'remove it, or set a capacity for the outlet'
                 ) -%}
             {%- endif -%}
-            {%- if partition_owner(ruleset, outlet) not in queues -%}
-                {%- do queues.append(partition_owner(ruleset, outlet)) -%}
+            {%- if partition_queue(ruleset, outlet) not in queues -%}
+                {%- do queues.append(partition_queue(ruleset, outlet)) -%}
                 {%- do free.update({name: free.get(name, capacity) - ruleset.partition[outlet]}) -%}
             {%- endif -%}
             {%- if free[name] < 0 -%}
@@ -165,7 +165,7 @@
     {%- do return(none) -%}
 {%- endmacro %}
 
-{% macro partition_owner(ruleset, verdict) -%}
+{% macro partition_queue(ruleset, verdict) -%}
     {#-
         The owner of an outlet's partition: the order_group for ordered messages, because they are released together, and otherwise the
         ruleset.

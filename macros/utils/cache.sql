@@ -1,33 +1,23 @@
-{% macro cached(name, make, arguments=[]) -%}
+{% macro run_cache() -%}
     {#-
-        Caches the result of `make` for all models of an invocation. The cache is in dbt's `graph`, which models share, and which is kept
-        with the parsed project, so the next invocation would find it too. The key includes the arguments, because each unit test has its
-        own variables.
+        A mapping that all models and hooks of one dbt command share. It lies in dbt's `graph`. That outlives the command if the parsed
+        project is reused, so the mapping of an earlier command is dropped. Values for one model alone belong in dbt's `context`.
     -#}
-    {%- set known = graph.get('_resequencer_' ~ name, {}) -%}
-    {%- if known.get('invocation') != invocation_id -%}
-        {%- set known = {'invocation': invocation_id, 'answers': {}} -%}
-        {%- do graph.update({'_resequencer_' ~ name: known}) -%}
-    {%- endif -%}
-    {#- YAML dates cannot be written as JSON. -#}
-    {%- set key = local_md5(arguments | string) -%}
-    {%- if key not in known.answers -%}
-        {%- do known.answers.update({key: make(*arguments)}) -%}
-    {%- endif -%}
-    {%- do return(known.answers[key]) -%}
+    {%- set caches = graph.setdefault('_resequencer_cache', {}) -%}
+    {%- for invocation in caches | list if invocation != invocation_id -%}{%- do caches.pop(invocation, none) -%}{%- endfor -%}
+    {%- do return(caches.setdefault(invocation_id, {})) -%}
 {%- endmacro %}
 
-{% macro asked_once(name, ask) -%}
-    {#- Calls the macro `ask` once per invocation, and shares its result between models through dbt's `graph`. -#}
-    {%- set known = graph.get('_resequencer_' ~ name, {}) -%}
-    {%- if known.get('invocation') != invocation_id or not execute -%}
-        {%- set known = {'invocation': invocation_id, 'answer': ask()} -%}
-        {%- if execute -%}{%- do graph.update({'_resequencer_' ~ name: known}) -%}{%- endif -%}
+{% macro cached(name, make, arguments=[]) -%}
+    {#- The result of the macro `make`, computed once per command and arguments. A result from dbt's parse is not used in the run. -#}
+    {%- set cache, key = run_cache(), name ~ execute ~ local_md5(arguments | string) -%}
+    {%- if key not in cache -%}
+        {%- do cache.setdefault(key, make(*arguments)) -%}
     {%- endif -%}
-    {%- do return(known.answer) -%}
+    {%- do return(cache[key]) -%}
 {%- endmacro %}
 
 {% macro cached_rows(query) -%}
-    {#- Runs a query once per invocation and caches its rows. Use it for data that no model changes, such as types. -#}
+    {#- The rows of a query that runs once per command. Use it for data that no model changes, such as types. -#}
     {%- do return(cached('rows', run_query, [query]).rows) -%}
 {%- endmacro %}

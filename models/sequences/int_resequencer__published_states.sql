@@ -38,8 +38,8 @@ keyed as (
             ledger.head.last_intake as intake,
             ledger.head.last_place as place
         )) over (partition by ledger.order_group, ledger.sequence_id, ledger.epoch) as was_received,
-        {{ public_number(time_number('ledger.key_value'), 'order_groups.') }} as number,
-        {{ public_number(time_number('ledger.last_key_value'), 'order_groups.') }} as last_number
+        {{ public_number(time_key_us('ledger.key_value'), 'order_groups.') }} as number,
+        {{ public_number(time_key_us('ledger.last_key_value'), 'order_groups.') }} as last_number
     from {{ ref('resequencer__ledger') }} as ledger
     inner join ({{ order_groups_relation() }}) as order_groups on ledger.order_group = order_groups.order_group
     where

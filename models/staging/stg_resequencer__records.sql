@@ -22,9 +22,9 @@
 {%- set names = parsed_field_names(fields) if owned and is_parquet and not risky else [] -%}
 {%- set has_values = names and names | unique | list == names -%}
 {%- set json = 'if(_values is null, raw_record, null)' if has_values else json -%}
-{%- set aside = set_aside_records() -%}
+{%- set aside = set_aside_hashes() -%}
 {#- Spark pushes no filter past the window that numbers identical rows. So the search for bad records leaves it out. -#}
-{%- set numbers_copies = has_parts and not owned and not (execute and graph.get('_resequencer_is_searching')) -%}
+{%- set numbers_copies = has_parts and not owned and not run_cache().get('is_searching') -%}
 {%- set aside_place = 'xxhash64(place, row_number() over (partition by intake_cursor, place order by place))' -%}
 {%- set is_kept = record_hash() ~ ' not in (' ~ aside.values() | sum(start=[]) | join(', ') ~ ')' if aside else none -%}
 {%- for column in risky -%}

@@ -10,7 +10,7 @@ unit_tests:
       macros:
         # The fixture is not a table, so its record_schema cannot be queried.
         load_relation: null
-        set_aside_records: {}
+        set_aside_hashes: {}
       vars:
         resequencer__landing: {format: json, path: seeds/landing}
         resequencer__arrivals_relation: null

@@ -81,7 +81,7 @@
         Creates a table over a Parquet file to read it with other types, and returns its name. Spark cannot apply a schema to a file that is
         named in a query, and a view has no _metadata. `drop_landing_tables` drops the table. The file is not changed.
     -#}
-    {%- set tables = graph.setdefault('_resequencer_landing_tables', []) -%}
+    {%- set tables = run_cache().setdefault('landing_tables', []) -%}
     {%- set name = api.Relation.create(
         schema=target.schema, identifier='resequencer__landing_' ~ invocation_id.replace('-', '') ~ '_' ~ tables | length
     ) | string -%}
@@ -99,8 +99,5 @@
 
 {% macro drop_landing_tables() -%}
     {#- Drops the tables of `_create_landing_table`. Their files are kept. -#}
-    {%- if execute -%}
-        {%- for name in graph.get('_resequencer_landing_tables', []) -%}{%- do run_query('drop table if exists ' ~ name) -%}{%- endfor -%}
-        {%- do graph.update({'_resequencer_landing_tables': []}) -%}
-    {%- endif -%}
+    {%- for name in run_cache().pop('landing_tables', []) -%}{%- do run_query('drop table if exists ' ~ name) -%}{%- endfor -%}
 {%- endmacro %}

@@ -44,7 +44,7 @@
 
 {% macro remember_new_files(landing, files, ingest) -%}
     {#- Notes the new files that may give no row, for warn_of_files_without_records. Python's survey clears most files. -#}
-    {%- set expected = cached('expected_records', _no_files, [this.identifier]) -%}
+    {%- set expected = run_cache().setdefault('new files of ' ~ this.identifier, []) -%}
     {%- for file in files if file.is_readable and (not file.known or file.plan.get('is_replaced')) -%}
         {%- set state = file.plan.get('state', {}) -%}
         {%- if not (state.get('waits') or file.plan.get('has_time') or (state.get('count') and landing.records is none)) -%}
@@ -55,7 +55,7 @@
 
 {% macro warn_of_files_without_records() -%}
     {#- Warns of the files for which this ingest has stored neither a record nor a failure (post-hook). -#}
-    {%- set expected = cached('expected_records', _no_files, [this.identifier]) if execute else [] -%}
+    {%- set expected = run_cache().get('new files of ' ~ this.identifier, []) -%}
     {%- if expected -%}
         {%- set stored = set(run_query(
             'select distinct file_path from ' ~ this ~ " where kind <> 'file' and ingest_batch = " ~ expected[0].ingest
@@ -64,9 +64,4 @@
             {%- do warn_of_unread_files(files[0].landing, 'no_records', files | map(attribute='path') | list) -%}
         {%- endfor -%}
     {%- endif -%}
-{%- endmacro %}
-
-{% macro _no_files(table) -%}
-    {#- The empty list that `cached` starts with. The argument gives each table a list of its own. -#}
-    {%- do return([]) -%}
 {%- endmacro %}
