@@ -1,25 +1,8 @@
-{% macro restart_event(
-    arrival_moment, action, position, deadline_us='null', is_last='null', total='null', body_hash='null',
-    to_position='null', width='0', previous='null', of_message='null',
-    judged_as='null'
-) -%}
-    {#-
-        An input of the fold in int_resequencer__restarts_folded (row event). The fields that the fold sets start as null.
-          action      message, fill, drop, terminate, close, reset, clock; or asked, failing, settled (int_resequencer__activity_events)
-          position    the counter value instead, if the counter wraps; a drop reaches up to to_position
-          width       how many numbers the message covers after its own (span_to)
-          previous    the position that the message names as its predecessor
-          of_message  the message that is failing or settled
-          judged_as   an earlier run's finding about the message
-    -#}
-    cast(named_struct(
-        'arrival_moment', {{ arrival_moment }}, 'action', {{ action }}, 'position', {{ position }},
-        'deadline_us', {{ deadline_us }}, 'is_last', {{ is_last }},
-        'total', {{ total }}, 'body_hash', {{ body_hash }}, 'to_position', {{ to_position }}, 'width', {{ width }},
-        'previous', {{ previous }}, 'of_message', {{ of_message }},
-        'stands_at', {{ arrival_moment }}, 'judged_as', {{ judged_as }}, 'number', null, 'announced', null,
-        'is_refused', null, 'is_too_far', null, 'opens', null
-    ) as {{ row_type('event') }})
+{% macro restart_event(arrival_moment, action, position) -%}
+    {#- An input of the fold in int_resequencer__restarts_folded (row event). Other fields are given by name, and the fold sets the rest. -#}
+    {{- row_of('event', {
+        'arrival_moment': arrival_moment, 'stands_at': arrival_moment, 'action': action, 'position': position, 'width': '0',
+    }, **kwargs) -}}
 {%- endmacro %}
 
 {% macro held_entry(of, number, came_us) -%}

@@ -93,11 +93,6 @@
     {%- do return('passthrough' in run_query('show columns in ' ~ ledger).columns[0].values()) -%}
 {%- endmacro %}
 
-{% macro has_read_state(table) -%}
-    {#- Whether a table of arrivals has the column read_state and the three columns that were added with it. -#}
-    {%- do return('read_state' in run_query('show columns in ' ~ table).columns[0].values()) -%}
-{%- endmacro %}
-
 {% macro _replace_ledger(ledger, query) -%}
     {#-
         Replaces the rows and columns of the ledger in one commit, and gives it the format number. Its properties, comment and history

@@ -8,7 +8,7 @@
         'us', greatest({{ own_us }}, {{ clock_before }}), 'is_late', case when {{ own_us }} <= {{ clock_before }} then 1 else 0 end,
         'run', case when {{ own_us }} <= {{ clock_before }} then {{ run }} else 0 end, 'rank', {{ rank }}, 'own_us', {{ own_us }},
         'intake', {{ intake }}, 'place', {{ place }}, 'turn', {{ turn }}
-    ) as {{ box_type('place') }})
+    ) as {{ row_type('box_place') }})
 {%- endmacro %}
 
 {% macro queue_entry_order(at) -%}

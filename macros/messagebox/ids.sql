@@ -46,7 +46,7 @@
 {%- endmacro %}
 
 {% macro instance_uid(founder) -%}
-    {#- The uid of an instance that a message has created (row `founder` of box_types). It needs founders_join. -#}
+    {#- The uid of an instance that a message has created (row `box_founder`). It needs founders_join. -#}
     {{- messagebox_uid(
         'instance', "concat(" ~ founder_message_uid(founder) ~ ", '/', " ~ messagebox_uid('subscription', founder ~ '.subscription') ~ ')'
     ) -}}

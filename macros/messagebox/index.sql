@@ -59,7 +59,7 @@
     {%- if not execute or model_relation('resequencer__subscription_versions') is none -%}{%- do return([]) -%}{%- endif -%}
     {%- set found = run_query(
         'select signature, count_if(is_newest), count(*) from (select is_newest, explode(from_json(definition, '
-        ~ sql_text(box_type('definition')) ~ ').groups) as predicates from '
+        ~ sql_text(row_type('box_definition')) ~ ').groups) as predicates from '
         ~ '(select definition, not is_removed and version = max(version) over (partition by subscription) as is_newest from '
         ~ model_relation('resequencer__subscription_versions') ~ ')) lateral view explode(array(' ~ signature_of(index_keys('predicates'))
         ~ ")) as signature where signature <> '' group by signature order by 2 desc, 3 desc, 1 limit 32"

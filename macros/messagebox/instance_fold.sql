@@ -1,13 +1,12 @@
 {% macro next_instance_state() -%}
     {#-
-        SQL for the `state` of a component (row `life` of box_types) after an `event`. It is a macro because two models fold with it.
+        SQL for the `state` of a component (row `box_life`) after an `event`. It is a macro because two models fold with it.
         It first interprets the event as `meant`:
           targets  the instances that the event is for
           founds   whether it creates an instance
           problem  why it is rejected
         It then updates the instances (i), references (r) and spells (p), each from the old state.
     -#}
-    {%- set types = box_types() -%}
 
     {#- Spells: the periods in which an instance waits for messages. An unsubscribe does not end the line of a convoy. -#}
     {%- set waits_here %}p.until_place is null and p.subscription = event.subscription and p.correlation = event.correlation{% endset -%}
@@ -100,7 +99,7 @@
         when event.what = 'resume' then case when not exists({{ named }}, i -> i.state = 4) then 'not_applicable' end
         when exists({{ named }}, i -> i.state in (4, 32)) then 'not_applicable'
     end)), meant -> case
-        when meant.problem is not null then {% call updated('state', types.life) %} {{ answered }} as answers {% endcall %}
+        when meant.problem is not null then {% call row_with('state', 'box_life') %} {{ answered }} as answers {% endcall %}
         else named_struct(
             'instances', concat(
                 transform(
@@ -108,7 +107,7 @@
                         state.instances,
                         i -> not (meant.founds and i.instance = event.instance and event.mode = 'plain') and not {{ is_removed }}
                     ),
-                    i -> case when {{ is_target }} then {% call updated('i', types.instance) %}
+                    i -> case when {{ is_target }} then {% call row_with('i', 'box_instance') %}
                         {{ state_after }} as state,
                         case
                             when event.what = 'suspend' then 'suspended'
@@ -130,7 +129,7 @@
                         i.reference_count + if(event.what = 'message', 1, 0) as reference_count
                     {% endcall %} else i end
                 ),
-                case when meant.founds and not ({{ ends_at_once }}) then array({% call box_struct('instance') %}
+                case when meant.founds and not ({{ ends_at_once }}) then array({% call row_of('box_instance') %}
                     {{ founded }},
                     event.version as version,
                     {{ founding_state }} as state,
@@ -148,18 +147,18 @@
                         or event.what in ('terminate', 'unenlist') and {{ is_of_target }}
                         or event.what = 'unenlist' and r.subscription = event.subscription
                         or event.what = 'complete' and {{ is_of_target }} and not r.is_acknowledged
-                        then {% call updated('r', types.reference) %}
+                        then {% call row_with('r', 'box_reference') %}
                             'done' as queue, null as reason, event.at.us as settled_us
                         {% endcall %}
-                    when event.what = 'failed' and {{ is_reported }} then {% call updated('r', types.reference) %}
+                    when event.what = 'failed' and {{ is_reported }} then {% call row_with('r', 'box_reference') %}
                         'QS' as queue, 'delivery_failed' as reason, true as is_resumable, event.at.us as suspended_us,
                         event.error_code as error_code, event.error_description as error_description
                     {% endcall %}
-                    when event.what = 'complete' and {{ is_of_target }} then {% call updated('r', types.reference) %}
+                    when event.what = 'complete' and {{ is_of_target }} then {% call row_with('r', 'box_reference') %}
                         'QS' as queue, 'completed_with_discarded_messages' as reason, false as is_resumable, event.at.us as suspended_us,
                         null as error_code, null as error_description
                     {% endcall %}
-                    when {{ is_freed }} then {% call updated('r', types.reference) %}
+                    when {{ is_freed }} then {% call row_with('r', 'box_reference') %}
                         -- Without acknowledged delivery no outcome follows, so a freed reference is done at once.
                         if(r.is_acknowledged, 'Q', 'done') as queue,
                         event.at.us as enqueued_us,
@@ -168,12 +167,12 @@
                         null as reason, null as suspended_us, null as error_code, null as error_description
                     {% endcall %}
                     when event.what in ('suspend', 'failed') and {{ is_of_target }} and r.queue = 'Q'
-                        then {% call updated('r', types.reference) %}
+                        then {% call row_with('r', 'box_reference') %}
                             'QS' as queue, 'instance_suspended' as reason, event.at.us as suspended_us,
                             event.what = 'failed' or event.is_resumable as is_resumable
                         {% endcall %}
                     when event.what = 'suspend' and {{ is_of_target }} and not event.is_resumable
-                        then {% call updated('r', types.reference) %} false as is_resumable {% endcall %}
+                        then {% call row_with('r', 'box_reference') %} false as is_resumable {% endcall %}
                     else r
                 end),
                 case when event.what = 'message' then transform(
@@ -191,14 +190,14 @@
                         event.what = 'message' and event.is_once and {{ waits_here }}
                         or event.what in ('complete', 'terminate', 'unenlist') and array_contains(meant.targets, p.instance)
                         or event.what = 'unsubscribe' and {{ is_unsubscribed }}
-                    ) then {% call updated('p', types.spell) %} event.at as until_place {% endcall %}
+                    ) then {% call row_with('p', 'box_spell') %} event.at as until_place {% endcall %}
                     else p
                 end),
                 case
                     when
                         event.what = 'message' and event.mode = 'line' and meant.founds
                         or event.what = 'subscribe' and not exists(state.spells, p -> {{ waits_here }} and p.instance = event.instance)
-                        then array({% call box_struct('spell') %}
+                        then array({% call row_of('box_spell') %}
                             event.instance as instance, event.subscription as subscription, event.correlation as correlation,
                             event.at as from_place
                         {% endcall %})
@@ -209,16 +208,16 @@
                 state.steps,
                 transform(
                     filter(state.instances, i -> {{ is_removed }} or {{ is_target }} and {{ changes_state }}),
-                    i -> {% call box_struct('step') %}
+                    i -> {% call row_of('box_step') %}
                         i.instance as instance, i.founder as founder, i.subscription as subscription,
                         event.at.us as at_us, event.said_by as changed_by,
                         if({{ is_removed }}, if(event.what in ('terminate', 'unenlist'), 128, 512), {{ state_after }}) as state
                     {% endcall %}
                 ),
-                case when meant.founds then array({% call box_struct('step') %}
+                case when meant.founds then array({% call row_of('box_step') %}
                     {{ founded }}, event.at.us as at_us, coalesce(event.said_by, 'routing') as changed_by, {{ founding_state }} as state
                 {% endcall %}) else array() end,
-                case when meant.founds and {{ ends_at_once }} then array({% call box_struct('step') %}
+                case when meant.founds and {{ ends_at_once }} then array({% call row_of('box_step') %}
                     {{ founded }}, event.at.us as at_us, 'routing' as changed_by, 512 as state
                 {% endcall %}) else array() end
             ),
@@ -239,7 +238,7 @@
         case when coalesce({{ k }}.held_in, 0) in (4, 32) then 8 when {{ e }}.is_stopped and ({{ e }}.mode <> 'line' or {{ founds }}) then 2
             else 1 end
     {%- endset -%}
-    {{ box_struct('reference', {
+    {{ row_of('box_reference', {
         'intake': e ~ '.intake', 'place': e ~ '.place', 'message_id': e ~ '.message_id', 'arrived_us': e ~ '.arrived_us',
         'subscription': e ~ '.subscription', 'version': e ~ '.version', 'matched_group': e ~ '.matched_group', 'instance': k ~ '.instance',
         'founder': k ~ '.founder', 'status_code': code, 'at_us': e ~ '.at.us',

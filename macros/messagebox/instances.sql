@@ -7,7 +7,7 @@
     {#- A model of the instance fold. In a run without instance events it is a query with no rows, so the fold is not planned. -#}
     {%- if has_instance_events() -%}{%- do return(ref(name)) -%}{%- endif -%}
     {%- set columns = '0L as intake, 0L as place, cast(null as string) as problem' if name.endswith('inputs_resolved')
-        else "'' as component, cast(null as " ~ box_type('life') ~ ') as life' -%}
+        else "'' as component, cast(null as " ~ row_type('box_life') ~ ') as life' -%}
     {%- do return('(select ' ~ columns ~ ' where false) as no_rows') -%}
 {%- endmacro %}
 
@@ -17,7 +17,7 @@
         components.*,
         cast(struct(
             coalesce(kept.instances, array()), coalesce(kept.refs, array()), coalesce(kept.spells, array()), array(), array()
-        ) as {{ box_type('life') }}) as before
+        ) as {{ row_type('box_life') }}) as before
     from {{ components }} as components
     left join (
         select
@@ -39,12 +39,12 @@
     -#}
     {%- set per_row = 1000 -%}
     concat(
-        array({% call updated(life, box_types().life) %}
+        array({% call row_with(life, 'box_life') %}
             slice({{ life }}.refs, 1, {{ per_row }}) as refs, slice({{ life }}.answers, 1, {{ per_row }}) as answers
         {% endcall %}),
         transform(
             array_remove(sequence(1, greatest(size({{ life }}.refs), size({{ life }}.answers), 1), {{ per_row }}), 1),
-            nth -> {% call box_struct('life') %}
+            nth -> {% call row_of('box_life') %}
                 slice({{ life }}.refs, nth, {{ per_row }}) as refs, slice({{ life }}.answers, nth, {{ per_row }}) as answers
             {% endcall %}
         )
@@ -56,7 +56,6 @@
         SQL for the state of a convoy (row `life`) after `delivered` outcomes, at most one for each message. One sort puts each
         outcome directly after its reference.
     -#}
-    {%- set types = box_types() -%}
     {%- set sorted -%}
         sort_array(concat(
             transform({{ state }}.refs, (r, nth) -> struct(
@@ -69,9 +68,9 @@
     {%- endset -%}
     {%- set settles = '{0}.side = 1 and {1}.side = 2 and {0}.key = {1}.key and coalesce({0}.instance = {1}.instance, true)' -%}
     {%- set reference, delivery = state ~ '.refs[one.nth]', deliveries ~ '[one.nth]' -%}
-    if(size({{ deliveries }}) = 0, {{ state }}, transform(array({{ sorted }}), sorted -> {% call updated(state, types.life) %}
+    if(size({{ deliveries }}) = 0, {{ state }}, transform(array({{ sorted }}), sorted -> {% call row_with(state, 'box_life') %}
         array_compact(transform(sorted, (one, n) -> case
-            when {{ settles.format('one', 'get(sorted, n + 1)') }} then {% call updated(reference, types.reference) %}
+            when {{ settles.format('one', 'get(sorted, n + 1)') }} then {% call row_with(reference, 'box_reference') %}
                 'done' as queue, {{ deliveries }}[sorted[n + 1].nth].us as settled_us
             {% endcall %}
             when one.side < 2 then {{ reference }}
@@ -89,7 +88,6 @@
         SQL for the state of a convoy (row `life`) after messages that follow the message `leader` into its instance. The leader's reference
         must be the last of `state`. To save memory, each of the `followers` has only the fields in which it differs from that event.
     -#}
-    {%- set types = box_types() -%}
     {%- set target -%}
         transform(
             filter({{ state }}.instances, i -> i.instance = element_at({{ state }}.refs, -1).instance),
@@ -97,14 +95,14 @@
         )
     {%- endset -%}
     {%- set event -%}
-        {% call updated(leader, types.event) %}
+        {% call row_with(leader, 'box_event') %}
             f.intake as intake, f.place as place, f.message_id as message_id, f.arrived_us as arrived_us, f.version as version,
             f.matched_group as matched_group, f.is_acknowledged as is_acknowledged, f.routed_with as routed_with,
-            {{ box_with('place', leader ~ '.at', {'us': 'f.us'}) }} as at
+            {{ row_with(leader ~ '.at', 'box_place', {'us': 'f.us'}) }} as at
         {% endcall %}
     {%- endset -%}
-    if(size({{ followers }}) = 0, {{ state }}, transform({{ target }}, k -> {% call updated(state, types.life) %}
-        transform({{ state }}.instances, i -> {% call updated('i', types.instance) %}
+    if(size({{ followers }}) = 0, {{ state }}, transform({{ target }}, k -> {% call row_with(state, 'box_life') %}
+        transform({{ state }}.instances, i -> {% call row_with('i', 'box_instance') %}
             i.reference_count + if(i.instance = k.instance, size({{ followers }}), 0) as reference_count
         {% endcall %}) as instances,
         concat(
@@ -118,15 +116,14 @@
         SQL for the state of a convoy (row `life`) after the actions ready, begin, dehydrate and break, in order. They touch no
         reference, and apply to any instance that is not suspended.
     -#}
-    {%- set types = box_types() -%}
     {%- set applied %}filter({{ actions }}, a -> a.instance = i.instance and i.state not in (4, 32)){% endset -%}
-    if(size({{ actions }}) = 0, {{ state }}, {% call updated(state, types.life) %}
-        transform({{ state }}.instances, i -> aggregate({{ applied }}, i, (so_far, a) -> {% call updated('so_far', types.instance) %}
+    if(size({{ actions }}) = 0, {{ state }}, {% call row_with(state, 'box_life') %}
+        transform({{ state }}.instances, i -> aggregate({{ applied }}, i, (so_far, a) -> {% call row_with('so_far', 'box_instance') %}
             {{ state_of_progress('a.what') }} as state,
             a.us as changed_us,
             case a.what when 'begin' then a.process_id when 'break' then so_far.process_id end as process_id
         {% endcall %})) as instances,
-        concat({{ state }}.steps, flatten(transform({{ state }}.instances, i -> transform({{ applied }}, a -> {% call box_struct('step') %}
+        concat({{ state }}.steps, flatten(transform({{ state }}.instances, i -> transform({{ applied }}, a -> {% call row_of('box_step') %}
             i.instance as instance, i.founder as founder, i.subscription as subscription,
             {{ state_of_progress('a.what') }} as state, a.us as at_us, a.said_by as changed_by
         {% endcall %})))) as steps,

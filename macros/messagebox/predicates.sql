@@ -1,6 +1,6 @@
 {% macro predicate_holds(predicate, properties, numbers) -%}
     {#-
-        SQL, never null: whether a message with these properties (a map) meets a predicate (row `predicate` of box_types, after
+        SQL, never null: whether a message with these properties (a map) meets a predicate (row `box_predicate`, after
         with_typed_operands). `numbers` are its numeric properties (numeric_properties). It is evaluated only for a message's candidates,
         because Spark interprets it. A missing or null property satisfies only `exists: false`. A value of the wrong type satisfies only
         `exists`.

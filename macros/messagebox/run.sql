@@ -78,7 +78,7 @@
             ~ ' union all select kind, input, null from '
             ~ (
                 messagebox_relation() if last is not none
-                else "(select '' as kind, cast(null as " ~ box_type('input') ~ ") as input, '' as disposition, 0 as batch_group) as box"
+                else "(select '' as kind, cast(null as " ~ row_type('box_input') ~ ") as input, '' as disposition, 0 as batch_group) as box"
             )
             ~ " where disposition = 'input' and batch_group = " ~ (last or {}).get('number', 0)
             ~ ') where intake is null or intake > ' ~ (run.inputs_from or 0)
@@ -96,7 +96,7 @@
         'select count_if(valid_from_run > ' ~ (last or {}).get('run', 0) ~ '),'
         ~ " count_if(parsed.kind = 'instance' or size(parsed.correlate) > 0), count_if(parsed.is_unrouted),"
         ~ ' to_json(array_union(flatten(collect_set(flatten(parsed.groups).property)), flatten(collect_set(parsed.correlate))))'
-        ~ ' from (select *, from_json(definition, ' ~ sql_text(box_type('definition')) ~ ') as parsed from ' ~ versions ~ ')'
+        ~ ' from (select *, from_json(definition, ' ~ sql_text(row_type('box_definition')) ~ ') as parsed from ' ~ versions ~ ')'
     ).rows[0] if versions is not none else (0, 0, 0, 'null') -%}
     {%- do run.update({
         'has_unrouted': unrouted > 0,

@@ -53,7 +53,7 @@
     -#}
     {%- set versions = model_relation('resequencer__subscription_versions') -%}
     {%- if not execute or versions is none -%}{%- do return([]) -%}{%- endif -%}
-    {%- set definition = 'from_json(definition, ' ~ sql_text(box_type('definition')) ~ ').filter' -%}
+    {%- set definition = 'from_json(definition, ' ~ sql_text(row_type('box_definition')) ~ ').filter' -%}
     {%- set of_all_times = 'select ' ~ definition ~ ' as filter from ' ~ versions -%}
     {%- set newest = 'select max_by(' ~ definition ~ ', version) as filter from ' ~ versions ~ ' group by subscription' -%}
     {%- set filters = [] -%}

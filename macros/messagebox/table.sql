@@ -10,7 +10,7 @@
     {%- set relation = messagebox_relation() -%}
     {%- if load_relation(relation) is none -%}
         {%- set columns = [] -%}
-        {%- for column, type in box_types().messagebox.items() -%}{%- do columns.append(column ~ ' ' ~ type) -%}{%- endfor -%}
+        {%- for column, type in row_fields().box_messagebox.items() -%}{%- do columns.append(column ~ ' ' ~ type) -%}{%- endfor -%}
         {%- do run_query(
             'create table if not exists ' ~ relation ~ ' (' ~ columns | join(', ')
             ~ ") using delta partitioned by (disposition, batch_group) tblproperties ('delta.dataSkippingNumIndexedCols' = '0',"
@@ -31,7 +31,7 @@
     ) -%}
     {%- do given.update(values) -%}
     {%- set columns = [] -%}
-    {%- for column, type in box_types().messagebox.items() -%}
+    {%- for column, type in row_fields().box_messagebox.items() -%}
         {%- do columns.append(
             ('cast(' ~ given[column] ~ ' as ' ~ type ~ ')' if column in given else 'cast(null as ' ~ type ~ ')') ~ ' as ' ~ column
         ) -%}

@@ -49,7 +49,7 @@ cross join (
             from (
                 select
                     subscription,
-                    from_json(definition, {{ sql_text(box_type('definition')) }}) as definition
+                    from_json(definition, {{ sql_text(row_type('box_definition')) }}) as definition
                 from {{ newest }}
                 where not is_removed
             ) as definitions
@@ -82,7 +82,7 @@ from (
 cross join (
     select
         subscription,
-        from_json(definition, {{ sql_text(box_type('definition')) }}).filter as filter
+        from_json(definition, {{ sql_text(row_type('box_definition')) }}).filter as filter
     from {{ newest }}
     where not is_removed
 ) as asked

@@ -1,11 +1,7 @@
-{% macro box_types() -%}
-    {#- Row types of the MessageBox: row -> field -> type (_messagebox_row_types). -#}
-    {%- do return(cached('box_types', _messagebox_row_types)) -%}
-{%- endmacro %}
-
-{% macro _messagebox_row_types() -%}
+{% macro messagebox_row_types(input_fields) -%}
     {#-
-        The result of `box_types`. A type in braces is a row defined above it. Names that end in _us are microseconds since 1970.
+        The row types of the MessageBox. In row_fields their names begin with box_. A type in braces is a row defined above it.
+        Names that end in _us are microseconds since 1970.
           place       An event's position in the event order (event_position). `us` is its effective time, and own_us is its stated time.
                       is_late is 1 if own_us is at or before the previous run's clock, and `us` is then that clock. `run` is the run that
                       ingested a late event, and otherwise 0. `rank` is 0 for settings, 1 for outcomes, 2 for actions, 3 for messages and -1
@@ -100,7 +96,7 @@
             'starts': 'boolean', 'ends': 'boolean'
         },
 
-        'input': row_fields().routed_input,
+        'input': input_fields,
 
         'predicate': {
             'property': 'string', 'operator': 'string', 'ignore_case': 'boolean', 'operands': 'array<struct<type: string, value: string>>'
@@ -136,9 +132,4 @@
             'batch_group': 'bigint',
         },
     })) -%}
-{%- endmacro %}
-
-{% macro box_type(row) -%}
-    {#- The type of a row of the MessageBox (box_types). -#}
-    {%- do return(row_type(row, box_types())) -%}
 {%- endmacro %}

@@ -1,68 +1,66 @@
-{% macro row_of(row) -%}
-    {#- A new row of a type (row_fields), as SQL: the fields that are given by name, null elsewhere. -#}
-    {%- set fields = [] -%}
-    {%- for field in row_fields()[row] -%}{%- do fields.append("'" ~ field ~ "', " ~ kwargs.get(field, 'null')) -%}{%- endfor -%}
-    {{- 'cast(named_struct(' ~ fields | join(', ') ~ ') as ' ~ row_type(row) ~ ')' -}}
-{%- endmacro %}
-
-{% macro _row_with(of, fields) -%}
-    {#- A copy of the row `of` (an expression) with all its `fields`, and the named ones replaced. -#}
-    {%- set changed = [] -%}
-    {%- for field in fields -%}{%- do changed.append(kwargs.get(field, of ~ '.' ~ field) ~ ' as ' ~ field) -%}{%- endfor -%}
-    {{- 'struct(' ~ changed | join(', ') ~ ')' -}}
-{%- endmacro %}
-
-{% macro new_row(row) -%}
-    {#- A new struct of a type in row_fields. The body of the call block lists its fields, as for `updated`. The others are null. -#}
-    {{- row_of(row, **_parse_select_list(caller(), row_fields()[row])) -}}
-{%- endmacro %}
-
-{% macro updated(of, fields, changes=none) -%}
+{% macro row_of(row, values=none) -%}
     {#-
-        A copy of the struct `of` with some of its `fields` changed. Spark SQL has no function for this. Write the changes as a select
-        list, in the body of a call block:
+        A new struct of a type in row_fields, as SQL. Fields that are not given are null, and an unknown field is an error.
+        Give the fields as keyword arguments, as a mapping, or as a select list in the body of a call block:
 
             state.attempt + 1 as attempt,
             true as is_open
 
-        Every expression reads the old values. In a model, sqlfluff cannot follow a call block inside another call or set block.
-        There, put the select list into a set block and pass it as `changes`.
+        sqlfluff cannot follow a call block inside another call or set block of a model. There, pass the select list as `values`.
     -#}
-    {{- _row_with(of, fields, **_parse_select_list(caller() if changes is none else changes, fields)) -}}
+    {%- set given, fields = _given_fields(row, caller() if caller else values, kwargs), [] -%}
+    {%- for field in row_fields()[row] -%}
+        {%- do fields.append("'" ~ field.strip('`') ~ "', " ~ given.get(field, 'null')) -%}
+    {%- endfor -%}
+    {{- 'cast(named_struct(' ~ fields | join(', ') ~ ') as ' ~ row_type(row) ~ ')' -}}
+{%- endmacro %}
+
+{% macro row_with(of, row, values=none) -%}
+    {#-
+        A copy of the struct `of` with some fields replaced. They are given as for row_of, and every expression reads the old values.
+        `row` is its type in row_fields, or the list of its fields.
+    -#}
+    {%- set given, fields = _given_fields(row, caller() if caller else values, kwargs), [] -%}
+    {%- for field in (row_fields()[row] if row is string else row) -%}
+        {%- do fields.append(given.get(field, of ~ '.' ~ field) ~ ' as ' ~ field) -%}
+    {%- endfor -%}
+    {{- 'struct(' ~ fields | join(', ') ~ ')' -}}
 {%- endmacro %}
 
 {% macro extras_with() -%}
-    {#- An entry's `extras` with the named fields replaced. -#}
-    {{- 'cast(' ~ _row_with('extras', row_fields().extras, **kwargs) ~ ' as ' ~ row_type('extras') ~ ')' -}}
+    {#- An entry's `extras` with some fields replaced. They are given as for row_of. -#}
+    {{- 'cast(' ~ row_with('extras', 'extras', caller() if caller else none, **kwargs) ~ ' as ' ~ row_type('extras') ~ ')' -}}
 {%- endmacro %}
 
-{% macro updated_extras() -%}
-    {#- The column `extras` with some fields changed. The body of the call block lists them, as for `updated`. -#}
-    {{- extras_with(**_parse_select_list(caller(), row_fields().extras)) -}}
-{%- endmacro %}
-
-{% macro box_struct(row, values=none) -%}
-    {#- A new MessageBox row (box_types). `values` is {field: expression}, or a call block lists the fields. The others are null. -#}
-    {%- set values = _parse_select_list(caller(), box_types()[row]) if values is none else values -%}
-    {%- set fields = [] -%}
-    {%- for field in box_types()[row] -%}
-        {%- do fields.append("'" ~ field | replace('`', '') ~ "', " ~ values.get(field, 'null')) -%}
-    {%- endfor -%}
-    {{- 'cast(named_struct(' ~ fields | join(', ') ~ ') as ' ~ box_type(row) ~ ')' -}}
-{%- endmacro %}
-
-{% macro box_with(row, name, values) -%}
-    {#- A copy of the MessageBox row (box_types) in `name`, with `values` {field: expression} replaced. -#}
-    {%- set fields = [] -%}
-    {%- for field in box_types()[row] -%}
-        {%- do fields.append("'" ~ field | replace('`', '') ~ "', " ~ values.get(field, name ~ '.' ~ field)) -%}
-    {%- endfor -%}
-    {{- 'named_struct(' ~ fields | join(', ') ~ ')' -}}
-{%- endmacro %}
-
-{% macro _parse_select_list(select_list, fields) -%}
+{% macro ledger_row(values, batch_group=none) -%}
     {#-
-        Splits `expression as field, ...` into {field: expression}, and removes its `--` comments. Each name must be one of `fields`.
+        The select list of a ledger row: `values` {column: expression}, null elsewhere. A batch begins as a group of its own, by default.
+        Only some ledgers have the columns body_hash and passthrough.
+    -#}
+    {%- set types = row_fields().ledger -%}
+    {%- set given = _given_fields(
+        types | list + ['body_hash', 'passthrough'], values, {'batch_group': batch_group or values.get('batch_id')}
+    ) -%}
+    {%- set columns = [] -%}
+    {%- for column, type in types.items() -%}
+        {%- do columns.append((given.get(column) or 'cast(null as ' ~ type ~ ')') ~ ' as ' ~ column) -%}
+    {%- endfor -%}
+    {{- columns | join(',\n        ') -}}
+{%- endmacro %}
+
+{% macro _given_fields(row, values, named) -%}
+    {#- The fields that a builder is given, as {field: expression}. Stops at a field that the row lacks. -#}
+    {%- set fields = row_fields()[row] if row is string else row -%}
+    {%- set given = dict(parse_select_list(values) if values is string else values or {}, **named) -%}
+    {%- for field in given if field not in fields -%}
+        {%- do exceptions.raise_compiler_error('Unknown field ' ~ field ~ '. macros/rows lists these: ' ~ fields | join(', ')) -%}
+    {%- endfor -%}
+    {%- do return(given) -%}
+{%- endmacro %}
+
+{% macro parse_select_list(select_list) -%}
+    {#-
+        Splits `expression as name, column, ...` into {name: expression}, and removes its `--` comments.
         A regex finds the commas outside of parentheses and quotes, so the layout does not matter. It follows 32 levels of parentheses.
     -#}
     {%- set quoted = "'(?:[^'\\\\]|\\\\.)*'" ~ '|"(?:[^"\\\\]|\\\\.)*"' -%}
@@ -75,29 +73,15 @@
     {%- set values = {} -%}
     {%- for item in items -%}
         {%- set words = item.strip().rsplit(none, 2) -%}
-        {%- if words | length < 3 or words[1] | lower != 'as' -%}
+        {%- set name = words[-1].rpartition('.')[2] -%}
+        {%- if words | length > 1 and (words | length < 3 or words[1] | lower != 'as') -%}
             {%- do exceptions.raise_compiler_error('Expected `expression as field`, but found: ' ~ item | trim) -%}
-        {%- elif words[2] not in fields -%}
-            {%- do exceptions.raise_compiler_error('Unknown field ' ~ words[2] ~ '. The fields are: ' ~ fields | join(', ')) -%}
-        {%- elif words[2] in values -%}
-            {%- do exceptions.raise_compiler_error('The field ' ~ words[2] ~ ' is set twice.') -%}
+        {%- elif name in values -%}
+            {%- do exceptions.raise_compiler_error('The field ' ~ name ~ ' is set twice.') -%}
         {%- endif -%}
-        {%- do values.update({words[2]: words[0]}) -%}
+        {%- do values.update({name: words[0]}) -%}
     {%- endfor -%}
     {%- do return(values) -%}
-{%- endmacro %}
-
-{% macro ledger_row(values, batch_group=none) -%}
-    {#-
-        The select list of a ledger row: `values` {column: expression}, null elsewhere. `batch_group` is the batch whose partition holds the
-        row, by default the row's own batch.
-    -#}
-    {%- set given = dict(values, batch_group=batch_group or values.get('batch_id')) -%}
-    {%- set columns = [] -%}
-    {%- for column, type in row_fields().ledger.items() -%}
-        {%- do columns.append((given.get(column) or 'cast(null as ' ~ type ~ ')') ~ ' as ' ~ column) -%}
-    {%- endfor -%}
-    {{- columns | join(',\n        ') -}}
 {%- endmacro %}
 
 {% macro fold_in_parts(items, start, fields, finished) -%}
@@ -118,9 +102,9 @@
         {%- set fold -%}
             (before_{{ level }}, {{ level }}) -> aggregate(
                 {{ items_of_level }},
-                {{ _row_with('before_' ~ level, fields, **needed) }},
+                {{ row_with('before_' ~ level, fields, **needed) }},
                 {{ ns.fold }},
-                after -> {{ _row_with('after', fields, **joined) }}
+                after -> {{ row_with('after', fields, **joined) }}
             )
         {%- endset -%}
         {%- set ns.fold = fold -%}

@@ -235,14 +235,14 @@
         {%- do [rows.batch.pop('routed_from'), rows.batch.pop('routed_to'), rows.ledger.pop('body_hash')] -%}
     {%- endif -%}
     {%- do rows.ledger.update({'passthrough': 'map<string,string>'}) if with_passthrough -%}
-    {%- do return(resolve_row_types(rows)) -%}
+    {%- set resolved = resolve_row_types(rows) -%}
+    {%- for row, fields in messagebox_row_types(resolved.routed_input).items() -%}{%- do resolved.update({'box_' ~ row: fields}) -%}{%- endfor -%}
+    {%- do return(resolved) -%}
 {%- endmacro %}
 
-{% macro row_type(row, rows_=none) -%}
-    {#- The type of a row (row_fields, or `rows_`). -#}
-    {%- set fields = [] -%}
-    {%- for field, type in (rows_ or row_fields())[row].items() -%}{%- do fields.append(field ~ ': ' ~ type) -%}{%- endfor -%}
-    {%- do return('struct<' ~ fields | join(', ') ~ '>') -%}
+{% macro row_type(row) -%}
+    {#- The SQL type of a row (row_fields). -#}
+    {%- do return('struct<' ~ row_fields()[row].items() | map('join', ': ') | join(', ') ~ '>') -%}
 {%- endmacro %}
 
 {% macro resolve_row_types(rows_) -%}
@@ -263,19 +263,16 @@
 {% macro ledger_dispositions() -%}
     {#-
         The kinds of ledger rows. `kept` rows stay forever, or until resequencer__retain has passed. Every batch rewrites `carried` rows.
+        Those among them that take part in the ordering are `entries`. The others track deliveries.
     -#}
     {%- do return({
         'kept': [
             'released', 'bypass', 'failure', 'nohit', 'closed', 'state', 'attempt', 'dead_letter', 'applied', 'rejected', 'batch', 'found',
             'missed', 'seen', 'raised'
         ],
+        'entries': ['pending', 'head', 'gap', 'claim', 'left', 'fill'],
         'carried': ['pending', 'head', 'gap', 'claim', 'left', 'fill', 'flight', 'course', 'input'],
     }) -%}
-{%- endmacro %}
-
-{% macro entry_dispositions() -%}
-    {#- The carried ledger rows that take part in the ordering. The others belong to the tracking of deliveries. -#}
-    {%- do return(ledger_dispositions().carried | reject('in', ['flight', 'course', 'input']) | list) -%}
 {%- endmacro %}
 
 {% macro input_row_name() -%}

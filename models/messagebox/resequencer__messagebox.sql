@@ -34,9 +34,9 @@ final as (
     -- With nothing to route, store only the clock. Data that lands later must count as later than it.
     select
         {{ messagebox_row({
-            'batch': box_with('batch', 'batch',
+            'batch': row_with('batch', 'box_batch',
                 {'last_clock_us': run.clock_us,
-                'until_place': box_with('place', 'batch.until_place', {'us': run.clock_us, 'run': 'batch.run + 1'})}),
+                'until_place': row_with('batch.until_place', 'box_place', {'us': run.clock_us, 'run': 'batch.run + 1'})}),
             'batch_id': '0', 'disposition': "'current'", 'batch_group': '0',
         }) }}
     from newest
@@ -134,7 +134,7 @@ open_rows as (
     select
         {{ messagebox_row({
             'component': 'component', 'subscription': 'reference.subscription',
-            'reference': box_with('reference', 'reference', {'is_new': 'false'}),
+            'reference': row_with('reference', 'box_reference', {'is_new': 'false'}),
             'kind': "case when is_simple then 'simple' end", 'disposition': "'open'",
         }) }}
     from refs
@@ -365,7 +365,7 @@ waiting_rows as (
 
 batch_rows as (
 
-    {% set this_batch = box_struct('batch', {
+    {% set this_batch = row_of('box_batch', {
         'number': 'wave.number', 'run': 'wave.run', 'clock_us': 'wave.clock_us', 'last_clock_us': 'wave.clock_us',
         'previous_clock_us': 'wave.previous_clock_us',
         'arrivals_from': run.arrivals_new | tojson, 'arrivals_to': run.arrivals_to | tojson, 'inputs_from': run.inputs_new | tojson,

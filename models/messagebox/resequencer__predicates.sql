@@ -5,7 +5,7 @@ with newest as (
     select
         subscription,
         version,
-        from_json(definition, {{ sql_text(box_type('definition')) }}) as definition
+        from_json(definition, {{ sql_text(row_type('box_definition')) }}) as definition
     from {{ ref('int_resequencer__box_latest_subscriptions') }}
     where not is_removed
 

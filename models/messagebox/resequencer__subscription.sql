@@ -63,7 +63,7 @@ together as (
     select
         in_force.*,
         cast(null as string) as correlation,
-        cast(null as {{ box_type('founder') }}) as founder
+        cast(null as {{ row_type('box_founder') }}) as founder
     from in_force
     union all
     select

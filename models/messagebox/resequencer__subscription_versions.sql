@@ -74,7 +74,7 @@ parsed as (
 
     select
         *,
-        from_json(definition, {{ sql_text(box_type('definition')) }}) as parts
+        from_json(definition, {{ sql_text(row_type('box_definition')) }}) as parts
     from changed
 
 ),

@@ -14,7 +14,7 @@ with new_messages as (
 carried as (
 
     select * from {{ ref('int_resequencer__carried_forward') }}
-    where disposition in {{ sql_texts(entry_dispositions()) }}
+    where disposition in {{ sql_texts(ledger_dispositions().entries) }}
     union all
     select * from {{ ref('int_resequencer__closed_sequences_reloaded') }}
 
@@ -35,7 +35,7 @@ final as (
         rejection_outlet,
         cast(null as string) as rejected_as,
         {{ message_struct('arrived_us', 'rejection_detail') }} as message,
-        {{ new_extras() }} as extras
+        case when claim is not null then {{ row_of('extras', claim='claim') }} end as extras
     from new_messages
 
     union all

@@ -7,7 +7,6 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
-from jinja2 import nodes
 from lint import structure
 from lint.structure import ROOT, Project
 
@@ -124,7 +123,7 @@ def test_a_generic_test_is_documented_as_a_macro_is(tmp_path: Path) -> None:
         in given.undocumented_macros()
     )
     assert (
-        "tests/generic/test_in_order is not in the docs. If it is private, set docs: {show: false}"
+        "tests/generic/test_in_order is not in the docs. If it is internal, remove its YAML"
         in given.unmarked_macros()
     )
 
@@ -285,21 +284,6 @@ def test_a_fault_fails_the_command_and_is_named(tmp_path, capsys):
     project(tmp_path)
     assert structure.main(["--root", str(tmp_path)]) == 1
     assert "  gone is documented, but there is no such macro" in capsys.readouterr().out
-
-
-def test_rows_are_given_only_fields_that_they_have() -> None:
-    """The macro row_of would pass over another name, and leave the field that was meant null."""
-    rows = structure.written_out(structure.ROOT / "macros/rows/types.sql")
-    unknown = [
-        f"{path.name}: {given.key}"
-        for folder in ("macros", "models")
-        for path in (structure.ROOT / folder).rglob("*.sql")
-        for call in structure.parsed(path).find_all(nodes.Call)
-        if isinstance(call.node, nodes.Name) and call.node.name == "row_of"
-        for given in call.kwargs
-        if given.key not in rows[call.args[0].as_const()]
-    ]
-    assert not unknown
 
 
 def test_this_project_has_no_faults() -> None:

@@ -47,24 +47,24 @@
         Once the message is settled, only the one outcome after a resend counts.
     -#}
     case
-        when report.what = 'skip' and state.is_failing then {% call updated('state', fields) %}
+        when report.what = 'skip' and state.is_failing then {% call row_with('state', fields) %}
             true as is_over,
             false as is_failing,
             {{ skipped }}
         {% endcall %}
-        when report.what = 'resend' and not state.is_failing then {% call updated('state', fields) %}
+        when report.what = 'resend' and not state.is_failing then {% call row_with('state', fields) %}
             state.attempts + case when state.is_over then 0 else 1 end as attempts,
             state.is_over as is_again
         {% endcall %}
         when report.what in ('skip', 'resend') or (state.is_over and not state.is_again) then state
         when state.is_again or report.what = 'delivered' or (on_failure not in ('suspend', 'park') and state.attempts >= max_attempts)
-            then {% call updated('state', fields) %}
+            then {% call row_with('state', fields) %}
                 true as is_over,
                 false as is_again,
                 false as is_failing,
                 {{ settled }}
             {% endcall %}
-        else {% call updated('state', fields) %}
+        else {% call row_with('state', fields) %}
             state.attempts + 1 as attempts,
             true as is_failing,
             {{ failed }}

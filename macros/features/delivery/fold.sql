@@ -109,12 +109,12 @@
                     and not (not state.is_open and {{ has_ended }} and array_contains({{ waiting_prints }}, step.report.fingerprint))
                     then state
                 when step.what = 'send' and state.due <= step.at and coalesce(state.due <= {{ ended }}, true)
-                    then {% call updated('state', fields) %}
+                    then {% call row_with('state', fields) %}
                         {{ new_attempt }},
                         state.due as sent
                     {% endcall %}
                 when state.is_open and (step.what = 'failed' or (step.what = 'wait' and size(state.waiting) > 0))
-                    then {% call updated('state', fields) %}
+                    then {% call row_with('state', fields) %}
                         array_append(state.ended_attempts, struct(
                             state.attempt as attempt, state.sent as sent, 'failed' as outcome, {{ at }} as at, {{ failure }} as report
                         )) as ended_attempts,
@@ -153,12 +153,12 @@
                         end as dead
                     {% endcall %}
                 when step.what in ('failed', 'delivered') and not state.is_open and (state.is_settled or {{ has_ended }})
-                    then {% call updated('state', fields) %} array_append(state.rejected, step.report) as rejected {% endcall %}
-                when step.what = 'failed' then {% call updated('state', fields) %}
+                    then {% call row_with('state', fields) %} array_append(state.rejected, step.report) as rejected {% endcall %}
+                when step.what = 'failed' then {% call row_with('state', fields) %}
                     array_append(state.waiting, step.report) as waiting,
                     {{ counted_too }} as counted
                 {% endcall %}
-                when step.what = 'delivered' then {% call updated('state', fields) %}
+                when step.what = 'delivered' then {% call row_with('state', fields) %}
                     array_append(state.ended_attempts, struct(
                         case when state.is_open then state.attempt else state.attempt + 1 end as attempt,
                         case when state.is_open then state.sent else step.at end as sent,
@@ -174,7 +174,7 @@
                     {{ waiting_rejected }}
                 {% endcall %}
                 when step.what = 'skip' and state.is_failed and {{ is_named }} and not {{ has_ended }}
-                    then {% call updated('state', fields) %}
+                    then {% call row_with('state', fields) %}
                         true as is_settled,
                         step.at as settled_at,
                         false as is_failed,
@@ -186,13 +186,13 @@
                 when
                     step.what = 'resume' and state.is_failed and not state.is_open
                     and (step.report.from_number is null or {{ is_named }}) and not {{ has_ended }}
-                    then {% call updated('state', fields) %}
+                    then {% call row_with('state', fields) %}
                         {{ new_attempt }},
                         step.at as sent,
                         array_append(state.acted, step.at) as acted
                     {% endcall %}
                 when step.what = 'resend' and (not state.is_failed or {{ has_ended }}) and {{ is_named }}
-                    then {% call updated('state', fields) %}
+                    then {% call row_with('state', fields) %}
                         case
                             when state.is_open then array_append(state.ended_attempts, struct(
                                 state.attempt as attempt, state.sent as sent, cast(null as string) as outcome,

@@ -16,7 +16,7 @@
     {%- endif -%}
     {%- set place = landing_place(landing) -%}
     {%- set has_states = landing.setting == 'resequencer__landing' and has_python() and manifest is not none
-        and (flags.WHICH in ['run', 'build'] or has_read_state(manifest)) -%}
+        and (flags.WHICH in ['run', 'build'] or 'read_state' in run_query('show columns in ' ~ manifest).columns[0].values()) -%}
     {%- set listing -%}
         select
             *,

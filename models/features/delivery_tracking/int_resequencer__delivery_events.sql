@@ -91,7 +91,7 @@ final as (
                 ) as {{ row_type('report') }})
             end,
             case
-                when is_aside then {% call new_row('attempt') %}
+                when is_aside then {% call row_of('attempt') %}
                     case when is_later then 'input' else 'rejected' end as fact,
                     case when is_later then kind else reason end as reason,
                     at_us as at_us,

@@ -49,7 +49,7 @@ of_messages as (
         facts.delivery_fact
     from courses
         lateral view explode(concat(
-            transform(coalesce(course.ended_attempts, array()), one -> {% call new_row('attempt') %}
+            transform(coalesce(course.ended_attempts, array()), one -> {% call row_of('attempt') %}
                 {{ of_message }},
                 'attempt' as fact,
                 one.attempt as attempt,
@@ -62,7 +62,7 @@ of_messages as (
                 one.report.place as input_place
             {% endcall %}),
             array_compact(array(
-                case when course.dead is not null then {% call new_row('attempt') %}
+                case when course.dead is not null then {% call row_of('attempt') %}
                     {{ of_message }},
                     'dead_letter' as fact,
                     course.dead.attempt as attempt,
@@ -74,7 +74,7 @@ of_messages as (
                     course.dead.report.intake as input_intake,
                     course.dead.report.place as input_place
                 {% endcall %} end,
-                case when is_followed then {% call new_row('attempt') %}
+                case when is_followed then {% call row_of('attempt') %}
                     {{ of_message }},
                     case when course.is_open then 'flight' else 'course' end as fact,
                     course.attempt as attempt,
@@ -83,7 +83,7 @@ of_messages as (
                 {% endcall %} end,
                 followed.aside
             )),
-            transform(unmatched_outcomes, report -> {% call new_row('attempt') %}
+            transform(unmatched_outcomes, report -> {% call row_of('attempt') %}
                 'rejected' as fact,
                 'no_attempt' as reason,
                 report.at_us as at_us,
@@ -138,7 +138,7 @@ of_actions as (
         cast(null as string) as raw_record,
         facts.delivery_fact
     from asked
-        lateral view explode(transform(actions, report -> {% call new_row('attempt') %}
+        lateral view explode(transform(actions, report -> {% call row_of('attempt') %}
             case when array_contains(effects, report.moment) then 'applied' else 'rejected' end as fact,
             case
                 when array_contains(effects, report.moment) then null

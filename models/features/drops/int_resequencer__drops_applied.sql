@@ -73,8 +73,8 @@ final as (
         bakes_from_us as deadline_us,
         case
             when removed is not null then {{ extras_with(removed_at='removed.removed_at') }}
-            when kind = 'state' and size(resumed) > 0 then {% call updated_extras() %}
-                {{ updated('state', row_fields().sequence_state, not_suspended) }} as state
+            when kind = 'state' and size(resumed) > 0 then {% call extras_with() %}
+                {{ row_with('state', 'sequence_state', not_suspended) }} as state
             {% endcall %}
             when resumes_at.us = bakes_from_us then {{ extras_with(resumes_at='resumes_at') }}
             else extras

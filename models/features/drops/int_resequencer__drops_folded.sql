@@ -69,7 +69,7 @@ final as (
                 before_event,
                 (state, phase) -> case
                     when phase = 'bake' and state.suspension is null and state.bakes_from_us <= event.arrival_moment.us
-                        then {% call updated('state', fields) %}
+                        then {% call row_with('state', fields) %}
                             transform(
                                 array(array_max(transform(
                                     filter(state.held, waiting -> waiting.deadline_us <= event.arrival_moment.us),
@@ -90,7 +90,7 @@ final as (
                             )[0] as reached
                         {% endcall %}
                     when phase = 'follow' and is_contiguous and get(state.held, 0).position = {{ next_position }}
-                        then {% call updated('state', fields) %}
+                        then {% call row_with('state', fields) %}
                             transform(
                                 array(aggregate(state.held, state.threshold, (turn, waiting) -> case
                                     when waiting.position = coalesce(try_add(turn, 1), start_position) then waiting.position
@@ -102,7 +102,7 @@ final as (
                                 )
                             )[0] as reached
                         {% endcall %}
-                    when phase = 'move' and state.reached is not null then {% call updated('state', fields) %}
+                    when phase = 'move' and state.reached is not null then {% call row_with('state', fields) %}
                         state.reached.threshold as threshold,
                         state.reached.suspension as suspension,
                         cast(null as {{ row_type('reached') }}) as reached,
@@ -128,7 +128,7 @@ final as (
                             coalesce(event.arrival_moment.us >= ends_us or event.arrival_moment > restarted_at, false)
                             or not exists(state.held, waiting -> {{ is_dropped }})
                             then state
-                        else {% call updated('state', fields) %}
+                        else {% call row_with('state', fields) %}
                             filter(state.held, waiting -> not ({{ is_dropped }})) as held,
                             concat(state.removed, flatten(transform(
                                 filter(state.held, waiting -> {{ is_dropped }}),
@@ -140,7 +140,7 @@ final as (
                             case when state.suspension is not null then {{ resumed_now }} else state.resumed end as resumed
                         {% endcall %}
                     end
-                    when event.action = 'claim' then {% call updated('state', fields) %}
+                    when event.action = 'claim' then {% call row_with('state', fields) %}
                         greatest(state.threshold, event.position) as threshold,
                         filter(state.held, waiting -> coalesce(waiting.position > greatest(state.threshold, event.position), true)) as held
                     {% endcall %}
@@ -149,8 +149,8 @@ final as (
                         is_contiguous and event.announced_last is null and event.position = {{ next_position }}
                         and coalesce(event.position <= state.last_position, true) and coalesce(event.arrival_moment.us < ends_us, true)
                         and coalesce(get(state.held, 0).position > try_add(event.position, 1), true)
-                        then {% call updated('state', fields) %} event.position as threshold {% endcall %}
-                    else {% call updated('state', fields) %}
+                        then {% call row_with('state', fields) %} event.position as threshold {% endcall %}
+                    else {% call row_with('state', fields) %}
                         {{ last_known }} as last_position,
                         least(state.bakes_from_us, event.deadline_us) as bakes_from_us,
                         case when not {{ is_beyond_end }} then state.suspension end as suspension,

@@ -47,7 +47,7 @@ final as (
                 array('silence', 'bake', 'follow', 'open', 'accept', 'follow'),
                 before_event,
                 (state, phase) -> case
-                    when phase = 'silence' then {% call updated('state', fields) %}
+                    when phase = 'silence' then {% call row_with('state', fields) %}
                         state.has_ended or coalesce(
                             event.arrival_moment.us >= least({{ epoch_expiry_us('state.last_us') }}, state.first_us + rules.partial_us), false
                         ) as has_ended,
@@ -56,32 +56,32 @@ final as (
                             else state.last_us
                         end as last_us
                     {% endcall %}
-                    when phase = 'accept' and event.action in ('failing', 'settled') then {% call updated('state', fields) %}
+                    when phase = 'accept' and event.action in ('failing', 'settled') then {% call row_with('state', fields) %}
                         case
                             when event.action = 'failing' and not state.has_ended then array_union(state.failing, array(event.subject))
                             else array_remove(state.failing, event.subject)
                         end as failing
                     {% endcall %}
                     when phase in ('open', 'accept') and event.action in ('failing', 'settled', 'asked') then state
-                    when phase = 'accept' and event.action = 'drop' then {% call updated('state', fields) %}
+                    when phase = 'accept' and event.action = 'drop' then {% call row_with('state', fields) %}
                         filter(state.held, waiting -> not waiting.position between event.position and event.to_position) as held
                     {% endcall %}
-                    when phase in ('open', 'accept') and event.action in ('terminate', 'close') then {% call updated('state', fields) %}
+                    when phase in ('open', 'accept') and event.action in ('terminate', 'close') then {% call row_with('state', fields) %}
                         state.has_begun as has_ended,
                         case when state.has_begun then slice(state.failing, 1, 0) else state.failing end as failing
                     {% endcall %}
-                    when phase = 'open' and event.action = 'reset' and state.has_begun then {% call updated('state', fields) %}
+                    when phase = 'open' and event.action = 'reset' and state.has_begun then {% call row_with('state', fields) %}
                         {{ new_epoch }},
                         event.position as begins_at,
                         slice(state.failing, 1, 0) as failing
                     {% endcall %}
                     when phase in ('open', 'accept') and event.action = 'reset' then state
-                    when phase = 'bake' then {% call updated('state', fields) %}
+                    when phase = 'bake' then {% call row_with('state', fields) %}
                         greatest(state.threshold, array_max(transform(
                             filter(state.held, waiting -> waiting.deadline_us <= event.arrival_moment.us), waiting -> waiting.position
                         ))) as threshold
                     {% endcall %}
-                    when phase = 'follow' and is_contiguous then {% call updated('state', fields) %}
+                    when phase = 'follow' and is_contiguous then {% call row_with('state', fields) %}
                         aggregate(
                             array_sort(transform(state.held, waiting -> waiting.position)),
                             state.threshold,
@@ -95,12 +95,12 @@ final as (
                     when
                         phase = 'open' and reopens and (state.threshold >= state.last_position or state.has_ended)
                         and not (event.is_refused or event.is_beyond or coalesce(event.position < start_position, false))
-                        then {% call updated('state', fields) %}
+                        then {% call row_with('state', fields) %}
                             {{ new_epoch }},
                             start_position as begins_at
                         {% endcall %}
                     when phase = 'accept' and not (event.is_refused or coalesce(event.position < state.begins_at, false))
-                        then {% call updated('state', fields) %}
+                        then {% call row_with('state', fields) %}
                             state.has_begun or event.action = 'message' as has_begun,
                             coalesce(state.first_us, {{ message_us }}) as first_us,
                             coalesce(state.last_position, event.announced_last) as last_position,
@@ -113,7 +113,7 @@ final as (
                                 and coalesce(waiting.position <= coalesce(state.last_position, event.announced_last), true)
                             ) as held
                         {% endcall %}
-                    when phase = 'accept' then {% call updated('state', fields) %}
+                    when phase = 'accept' then {% call row_with('state', fields) %}
                         true as has_begun,
                         coalesce(state.first_us, {{ message_us }}) as first_us
                     {% endcall %}

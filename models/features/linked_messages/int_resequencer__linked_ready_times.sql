@@ -162,7 +162,7 @@ final as (
         cast(null as {{ row_type('skipped_range') }}) as skipped, cast(null as {{ row_type('skipped_range') }}) as enclosing_range,
         cast(null as {{ row_type('moment') }}) as previous_ready_moment, cast(null as {{ row_type('moment') }}) as claimed_at,
         case
-            when kind = 'message' or writes_state then {{ extras_with(link=updated('extras.link', row_fields().link, link_changes)) }}
+            when kind = 'message' or writes_state then {{ extras_with(link=row_with('extras.link', 'link', link_changes)) }}
             else extras
         end as extras
     from with_ranges

@@ -50,7 +50,7 @@ final as (
         case when linked_by = 'span_to' then coalesce(linked_number, position) else position end as position,
         case
             when linked_by is null then extras
-            else {{ extras_with(link=updated('extras.link', row_fields().link, link_changes)) }}
+            else {{ extras_with(link=row_with('extras.link', 'link', link_changes)) }}
         end as extras
     from linking
 

@@ -59,8 +59,8 @@ gathered as (
         collect_list(
             case
                 when kind in ('message', 'fill') and epoch is null then {{ restart_event(
-                    'arrival_moment', 'kind', 'position', 'deadline_us', 'message.is_last', total, 'body_hash',
-                    width='width', previous='previous', judged_as=judged_as
+                    'arrival_moment', 'kind', 'position', deadline_us='deadline_us', is_last='message.is_last', total=total,
+                    body_hash='body_hash', width='width', previous='previous', judged_as=judged_as
                 ) }}
             end
         ) as events,

@@ -57,7 +57,7 @@ final as (
         case when added = kind then message end as message,
         case
             when not coalesce(follows, false) then extras
-            when added = kind then {% call updated_extras() %}
+            when added = kind then {% call extras_with() %}
                 case when original_arrival <> arrival_moment then original_arrival end as original_arrival,
                 compared_with as compared_with,
                 ends_at as ends_at,

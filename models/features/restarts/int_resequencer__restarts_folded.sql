@@ -42,7 +42,7 @@
             'us', state.stops_us, 'ingest', -9223372036854775808, 'arrived_us', -9223372036854775808, 'intake', -9223372036854775808,
             'place', cast(null as bigint)
         )
-        else {{ updated('event.arrival_moment', row_fields().moment, 'event.arrival_moment.place - 1 as place') }}
+        else {{ row_with('event.arrival_moment', 'moment', 'event.arrival_moment.place - 1 as place') }}
     end as stands_at,
     case
         when coalesce(state.stops_us <= event.arrival_moment.us, false) or event.action <> 'message' then 'refuted'
@@ -190,7 +190,7 @@ comparing as (
 
     select
         * except (before),
-        {{ updated('before', fields, 'filter(before.held, waiting -> needs_held) as held') }} as before,
+        {{ row_with('before', fields, 'filter(before.held, waiting -> needs_held) as held') }} as before,
         filter(
             array('turn', {{ phases }}, 'end'),
             phase -> needs_held or phase not in ('bake', 'follow', 'expire', 'complete')
@@ -218,14 +218,14 @@ folded as (
                             coalesce(state.stops_us <= event.arrival_moment.us, false)
                             or event.action in ('message', 'terminate', 'close', 'reset')
                         )
-                        then {% call updated('state', fields) %}
+                        then {% call row_with('state', fields) %}
                             {{ no_event }} as candidate,
-                            {{ updated('state.candidate', event_fields, candidate_resolved) }} as subject
+                            {{ row_with('state.candidate', event_fields, candidate_resolved) }} as subject
                         {% endcall %}
-                    when phase = 'turn' then {% call updated('state', fields) %}
-                        {{ updated('event', event_fields, event_judged) }} as subject
+                    when phase = 'turn' then {% call row_with('state', fields) %}
+                        {{ row_with('event', event_fields, event_judged) }} as subject
                     {% endcall %}
-                    when phase = 'end' then {% call updated('state', fields) %}
+                    when phase = 'end' then {% call row_with('state', fields) %}
                         {{ no_event }} as subject,
                         {{ active_us }} as last_us,
                         case
@@ -240,7 +240,7 @@ folded as (
                         ) end as stops_us
                     {% endcall %}
                     when state.subject is null then state
-                    when phase = 'bake' then {% call updated('state', fields) %}
+                    when phase = 'bake' then {% call row_with('state', fields) %}
                         transform(
                             array(array_max(
                                 filter(
@@ -252,7 +252,7 @@ folded as (
                             )
                         )[0] as threshold
                     {% endcall %}
-                    when phase = 'follow' then {% call updated('state', fields) %}
+                    when phase = 'follow' then {% call row_with('state', fields) %}
                         aggregate(
                             array_sort(transform(state.held, waiting -> struct(waiting.follows_from, waiting.position))),
                             state.threshold,
@@ -264,7 +264,7 @@ folded as (
                             )
                         ) as threshold
                     {% endcall %}
-                    when phase in ('expire', 'complete') then {% call updated('state', fields) %}
+                    when phase in ('expire', 'complete') then {% call row_with('state', fields) %}
                         if({{ is_idle }}, null, state.last_us) as last_us,
                         coalesce(state.ended_us, least(
                             -- A message that completes its epoch ends it now, whatever the deadlines of lower numbers.
@@ -275,21 +275,21 @@ folded as (
                             case when {{ is_idle }} and {{ may_expire }} then {{ epoch_expiry_us('state.last_us') }} end
                         )) as ended_us
                     {% endcall %}
-                    when phase = 'number' then {% call updated('state', fields) %}
-                        {{ updated('state.subject', event_fields, subject_numbered) }} as subject
+                    when phase = 'number' then {% call row_with('state', fields) %}
+                        {{ row_with('state.subject', event_fields, subject_numbered) }} as subject
                     {% endcall %}
-                    when phase = 'measure' then {% call updated('state', fields) %}
-                        {{ updated('state.subject', event_fields, subject_measured) }} as subject
+                    when phase = 'measure' then {% call row_with('state', fields) %}
+                        {{ row_with('state.subject', event_fields, subject_measured) }} as subject
                     {% endcall %}
-                    when phase = 'open' and state.subject.action in ('terminate', 'close') then {% call updated('state', fields) %}
+                    when phase = 'open' and state.subject.action in ('terminate', 'close') then {% call row_with('state', fields) %}
                         coalesce(state.ended_us, case when state.has_begun then state.subject.stands_at.us end) as ended_us,
                         slice(state.failing, 1, 0) as failing
                     {% endcall %}
-                    when phase = 'open' and state.subject.opens = 'candidate' then {% call updated('state', fields) %}
+                    when phase = 'open' and state.subject.opens = 'candidate' then {% call row_with('state', fields) %}
                         state.subject as candidate,
                         {{ no_event }} as subject
                     {% endcall %}
-                    when phase = 'open' and state.subject.opens is not null then {% call updated('state', fields) %}
+                    when phase = 'open' and state.subject.opens is not null then {% call row_with('state', fields) %}
                         array_append(state.openings, struct(
                             state.subject.stands_at as opened_at,
                             case
@@ -316,10 +316,10 @@ folded as (
                         cast(null as bigint) as came_up_to,
                         slice(state.missing, 1, 0) as missing,
                         if(state.subject.opens = 'reset', slice(state.failing, 1, 0), state.failing) as failing,
-                        {{ updated('state.subject', event_fields, "'confirmed' as judged_as") }} as subject
+                        {{ row_with('state.subject', event_fields, "'confirmed' as judged_as") }} as subject
                     {% endcall %}
                     when phase = 'accept' and state.subject.action = 'drop' and state.ended_us is null
-                        then {% call updated('state', fields) %}
+                        then {% call row_with('state', fields) %}
                             {{ not_dropped }} as held,
                             filter(
                                 state.came, number -> not exists(state.held, waiting -> waiting.position = number and {{ is_dropped }})
@@ -337,14 +337,14 @@ folded as (
                                 else state.reference
                             end as reference
                         {% endcall %}
-                    when phase = 'accept' and state.subject.action in ('failing', 'settled') then {% call updated('state', fields) %}
+                    when phase = 'accept' and state.subject.action in ('failing', 'settled') then {% call row_with('state', fields) %}
                         if(
                             event.action = 'failing' and (state.ended_us is null or state.threshold >= state.last_position),
                             array_union(state.failing, array(event.of_message)),
                             array_remove(state.failing, event.of_message)
                         ) as failing
                     {% endcall %}
-                    when phase = 'accept' and state.subject.action in ('message', 'fill') then {% call updated('state', fields) %}
+                    when phase = 'accept' and state.subject.action in ('message', 'fill') then {% call row_with('state', fields) %}
                         state.has_begun or state.subject.action = 'message' as has_begun,
                         {{ last_known }} as last_position,
                         -- Later numbers are compared with this one.

@@ -53,7 +53,7 @@ unit_tests:
               -- An event is: action, when, position, and then last, other (another body), or after which number it comes.
               transform(events, one -> {% raw %}{{ restart_event(
                   "named_struct('us', cast(split_part(one, ' ', 2) as bigint), 'ingest', 1L, 'arrived_us', cast(split_part(one, ' ', 2) as bigint), 'intake', 1L, 'place', 10 * cast(split_part(one, ' ', 2) as bigint))",
-                  "split_part(one, ' ', 1)", "cast(split_part(one, ' ', 3) as bigint)", 'null', "one like '% last%'", 'null', "case when one like '% other%' then 2 else 1 end",
+                  "split_part(one, ' ', 1)", "cast(split_part(one, ' ', 3) as bigint)", is_last="one like '% last%'", body_hash="case when one like '% other%' then 2 else 1 end",
                   to_position='5', width="case when name = 'spans' then 2 else 0 end", previous="try_cast(split_part(one, ' after ', 2) as bigint)", of_message="'m'"
               ) }}{% endraw %}) as events,
               cast(struct(null, null, array(), array(), array(), 1, null, null, false, null, null, array(), null, array(), null, null, null, array()) as {% raw %}{{ row_type('comparison') }}{% endraw %}) as before

@@ -33,7 +33,7 @@ asked as (
 {% else %}
 asked as (
 
-    select cast(null as {{ box_type('place') }}) as until_place
+    select cast(null as {{ row_type('box_place') }}) as until_place
 
 ),
 {% endif %}
@@ -49,7 +49,7 @@ final as (
         newest.batch.until_place as from_place,
         asked.until_place is null as is_whole,
         -- Everything that the next run ingests sorts after this position.
-        coalesce(asked.until_place, {{ box_struct('place', {
+        coalesce(asked.until_place, {{ row_of('box_place', {
             'us': run.clock_us, 'is_late': 1, 'run': run.number + 1, 'rank': -1, 'own_us': -9223372036854775808, 'intake': 0, 'place': 0,
             'turn': 0,
         }) }}) as until_place

@@ -21,7 +21,7 @@ final as (
         box.reference,
         case
             when box.disposition = 'instance' then box.instance
-            when box.kind = 'simple' then {{ box_struct('instance', {
+            when box.kind = 'simple' then {{ row_of('box_instance', {
                 'instance': 'box.reference.instance', 'founder': 'box.reference.founder', 'subscription': 'box.subscription',
                 'version': 'box.reference.version',
                 'state': "case box.reference.queue when 'Q' then 256 else 4 end",
@@ -29,7 +29,7 @@ final as (
                 'created_us': 'box.reference.at_us', 'changed_us': 'box.reference.at_us', 'reference_count': 1,
             }) }}
         end as instance,
-        coalesce(box.spells, cast(array() as array<{{ box_type('spell') }}>)) as spells,
+        coalesce(box.spells, cast(array() as array<{{ row_type('box_spell') }}>)) as spells,
         box.kind
     from {{ messagebox_relation() }} as box
     inner join wave on box.batch_group = wave.previous

@@ -85,7 +85,7 @@ placed as (
         carried.reference.message_id,
         carried.reference.subscription,
         carried.component,
-        cast(null as {{ box_type('place') }}) as at,
+        cast(null as {{ row_type('box_place') }}) as at,
         carried.reference.routed_with,
         carried.reference.subscription as counts_as
     from carried
@@ -173,7 +173,7 @@ final as (
         outcomes.at,
         meant_at.component,
         coalesce(named.instance, concat('h', outcomes.record.instance_uid)) as instance,
-        cast(null as {{ box_type('founder') }}) as founder,
+        cast(null as {{ row_type('box_founder') }}) as founder,
         cast(null as bigint) as version,
         cast(null as string) as correlation,
         case when meant_at.component is not null then struct(meant_at.intake, meant_at.place, meant_at.subscription) end as reference,

@@ -51,7 +51,7 @@ final as (
         definitions.version,
         coalesce(named.component, concat('h', reported.record.instance_uid)) as component,
         coalesce(named.instance, concat('h', reported.record.instance_uid)) as instance,
-        coalesce(named.founder, {{ box_struct('founder', {'given': 'reported.record.instance_uid'}) }}) as founder,
+        coalesce(named.founder, {{ row_of('box_founder', {'given': 'reported.record.instance_uid'}) }}) as founder,
         case
             when
                 reported.record.`values` is not null

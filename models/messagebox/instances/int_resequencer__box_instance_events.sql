@@ -55,10 +55,10 @@ messages as (
         matches.subscription,
         matches.is_unrouted,
         matches.at,
-        {{ box_struct('event', {
+        {{ row_of('box_event', {
             'at': 'matches.at', 'what': "'message'", 'subscription': 'matches.subscription', 'correlation': 'matches.correlation',
             'instance': "case when matches.mode in ('plain', 'line') then matches.instance end",
-            'founder': box_struct('founder',
+            'founder': row_of('box_founder',
                 {'intake': 'matches.intake', 'place': 'matches.place', 'message_id': 'matches.message_id',
                 'subscription': 'matches.subscription'}),
             'intake': 'matches.intake', 'place': 'matches.place', 'message_id': 'matches.message_id', 'arrived_us': 'matches.arrived_us',
@@ -77,7 +77,7 @@ reported as (
 
     select
         component,
-        {{ box_struct('event', {
+        {{ row_of('box_event', {
             'at': 'at', 'what': 'what', 'subscription': 'coalesce(reference.subscription, record.subscription)',
             'correlation': 'correlation', 'instance': 'instance',
             'founder': 'founder', 'version': 'version', 'intake': 'reference.intake', 'place': 'reference.place',
@@ -139,7 +139,7 @@ changed as (
 
     select
         component,
-        {{ box_struct('event', {'at': 'at', 'what': 'what', 'subscription': 'subscription', 'said_by': 'changed_by'}) }} as event
+        {{ row_of('box_event', {'at': 'at', 'what': 'what', 'subscription': 'subscription', 'said_by': 'changed_by'}) }} as event
     from concerned
 
 ),

@@ -35,7 +35,7 @@ founded as (
     select
         component,
         instance,
-        {{ box_struct('founder', {'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'subscription': 'subscription'}) }} as founder
+        {{ row_of('box_founder', {'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'subscription': 'subscription'}) }} as founder
     from matches
     where mode in ('plain', 'line')
 
@@ -57,7 +57,7 @@ final as (
     select
         cast(null as string) as component,
         cast(null as string) as instance,
-        cast(null as {{ box_type('founder') }}) as founder,
+        cast(null as {{ row_type('box_founder') }}) as founder,
         cast(null as string) as instance_uid
     from carried
     where false

@@ -152,7 +152,7 @@ final as (
         component,
         explode(aggregate(
             array(),
-            {% call fold_in_parts('turns', 'before', box_types().life, finished) %}
+            {% call fold_in_parts('turns', 'before', 'box_life', finished) %}
                 (state, turn) -> {{ progressed }}
             {% endcall %},
             (whole, unused) -> whole,

@@ -28,17 +28,17 @@ unit_tests:
         format: sql
         rows: |
           select
-              cast(null as string) as component, {% raw %}cast(null as {{ box_type('instance') }}) as instance, cast(null as {{ box_type('reference') }}) as reference,
-              cast(null as array<{{ box_type('spell') }}>) as spells{% endraw %}
+              cast(null as string) as component, {% raw %}cast(null as {{ row_type('box_instance') }}) as instance, cast(null as {{ row_type('box_reference') }}) as reference,
+              cast(null as array<{{ row_type('box_spell') }}>) as spells{% endraw %}
           where false
       - input: ref('int_resequencer__box_instance_events')
         format: sql
         rows: |
           select
               component, component = 'unrouted' as is_unrouted,
-              {% raw %}{{ box_struct('event', {
-                  'at': box_struct('place', {'us': 'us'}), 'what': 'what', 'mode': "'line'", 'subscription': "'c'", 'correlation': "'A'", 'instance': "case when what = 'message' then concat('i', us) end",
-                  'founder': "case when what = 'message' then " ~ box_struct('founder', {'intake': 'us'}) ~ ' end', 'intake': "case when what = 'message' then us end",
+              {% raw %}{{ row_of('box_event', {
+                  'at': row_of('box_place', {'us': 'us'}), 'what': 'what', 'mode': "'line'", 'subscription': "'c'", 'correlation': "'A'", 'instance': "case when what = 'message' then concat('i', us) end",
+                  'founder': "case when what = 'message' then " ~ row_of('box_founder', {'intake': 'us'}) ~ ' end', 'intake': "case when what = 'message' then us end",
                   'place': "case when what = 'message' then 0 end", 'is_stopped': 'is_stopped', 'is_acknowledged': "component <> 'unacknowledged'", 'is_once': 'false', 'said_by': 'said_by',
               }) }}{% endraw %} as event
           from values
@@ -90,18 +90,18 @@ unit_tests:
         format: sql
         rows: |
           select
-              cast(null as string) as component, {% raw %}cast(null as {{ box_type('instance') }}) as instance, cast(null as {{ box_type('reference') }}) as reference,
-              cast(null as array<{{ box_type('spell') }}>) as spells{% endraw %}
+              cast(null as string) as component, {% raw %}cast(null as {{ row_type('box_instance') }}) as instance, cast(null as {{ row_type('box_reference') }}) as reference,
+              cast(null as array<{{ row_type('box_spell') }}>) as spells{% endraw %}
           where false
       - input: ref('int_resequencer__box_instance_events')
         format: sql
         rows: |
           select
               component, false as is_unrouted,
-              {% raw %}{{ box_struct('event', {
-                  'at': box_struct('place', {'us': 'us'}), 'what': 'what', 'mode': "case when what = 'message' then 'listen' end", 'subscription': "'s'",
+              {% raw %}{{ row_of('box_event', {
+                  'at': row_of('box_place', {'us': 'us'}), 'what': 'what', 'mode': "case when what = 'message' then 'listen' end", 'subscription': "'s'",
                   'correlation': "case when what in ('message', 'subscribe') then 'A' end", 'instance': "case when what <> 'message' then 'hx' end",
-                  'founder': "case when what <> 'message' then " ~ box_struct('founder', {'given': "'x'"}) ~ ' end', 'intake': "case when what = 'message' then us end",
+                  'founder': "case when what <> 'message' then " ~ row_of('box_founder', {'given': "'x'"}) ~ ' end', 'intake': "case when what = 'message' then us end",
                   'place': "case when what = 'message' then 0 end", 'is_stopped': 'false', 'is_acknowledged': 'true', 'is_once': "component = 'once'", 'is_resumable': 'true',
                   'said_by': "case when what <> 'message' then concat(what, us) end",
                   'input_intake': "case when what <> 'message' then us end", 'input_place': "case when what <> 'message' then 0 end",
@@ -163,22 +163,22 @@ unit_tests:
         rows: |
           select
               component,
-              {% raw %}{{ box_struct('instance', {
-                  'instance': "'i'", 'founder': box_struct('founder', {'intake': 1, 'place': 0}), 'subscription': "'s'", 'state': 256, 'created_us': 1, 'changed_us': 1, 'reference_count': 1,
+              {% raw %}{{ row_of('box_instance', {
+                  'instance': "'i'", 'founder': row_of('box_founder', {'intake': 1, 'place': 0}), 'subscription': "'s'", 'state': 256, 'created_us': 1, 'changed_us': 1, 'reference_count': 1,
               }) }} as instance,
-              {{ box_struct('reference', {
-                  'intake': 1, 'place': 0, 'subscription': "'s'", 'instance': "'i'", 'founder': box_struct('founder', {'intake': 1, 'place': 0}), 'status_code': 1, 'at_us': 1, 'queue': "'Q'",
+              {{ row_of('box_reference', {
+                  'intake': 1, 'place': 0, 'subscription': "'s'", 'instance': "'i'", 'founder': row_of('box_founder', {'intake': 1, 'place': 0}), 'status_code': 1, 'at_us': 1, 'queue': "'Q'",
                   'is_resumable': 'true', 'enqueued_us': 1, 'is_acknowledged': 'true', 'is_new': 'false',
               }) }} as reference,
-              cast(array() as array<{{ box_type('spell') }}>) as spells{% endraw %}
+              cast(array() as array<{{ row_type('box_spell') }}>) as spells{% endraw %}
           from values ('delivered'), ('failed'), ('failed_and_resumed'), ('run'), ('held'), ('terminated'), ('reported_twice'), ('unenlisted'), ('untouched') as carried (component)
       - input: ref('int_resequencer__box_instance_events')
         format: sql
         rows: |
           select
               component, false as is_unrouted,
-              {% raw %}{{ box_struct('event', {
-                  'at': box_struct('place', {'us': 'us'}), 'what': 'what', 'subscription': "'s'", 'instance': "case when what not in ('delivered', 'failed', 'unenlist') then 'i' end",
+              {% raw %}{{ row_of('box_event', {
+                  'at': row_of('box_place', {'us': 'us'}), 'what': 'what', 'subscription': "'s'", 'instance': "case when what not in ('delivered', 'failed', 'unenlist') then 'i' end",
                   'intake': "case when what in ('delivered', 'failed') then 1 end", 'place': "case when what in ('delivered', 'failed') then 0 end", 'is_resumable': "component <> 'held'",
                   'process_id': "case when what = 'begin' then 'p' end", 'error_code': "case when what = 'failed' then '7' end", 'error_description': "case when what = 'failed' then 'no room' end",
                   'said_by': "case when what not in ('delivered', 'failed') then what end", 'input_intake': "case when what <> 'unenlist' then us end", 'input_place': "case when what <> 'unenlist' then 0 end",

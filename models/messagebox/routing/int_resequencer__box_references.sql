@@ -64,12 +64,12 @@ final as (
     select
         component,
         mode = 'plain' as is_simple,
-        {{ box_struct('reference', {
+        {{ row_of('box_reference', {
             'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'arrived_us': 'arrived_us', 'subscription': 'subscription',
             'version': 'version',
             'matched_group': 'matched_group', 'instance': "case mode when 'plain' then instance else '' end",
             'founder': "case mode when 'plain' then "
-                ~ box_struct('founder', {'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'subscription': 'subscription'})
+                ~ row_of('box_founder', {'intake': 'intake', 'place': 'place', 'message_id': 'message_id', 'subscription': 'subscription'})
                 ~ ' end',
             'status_code': 'case when is_stopped then 2 else 1 end', 'at_us': 'at.us',
             'queue': "case when is_stopped then 'QS' when is_acknowledged then 'Q' else 'done' end",

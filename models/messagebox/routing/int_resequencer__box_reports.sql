@@ -55,7 +55,7 @@ final as (
 
     select
         reported.* except (at),
-        case when on_arrival.intake is null then reported.at else {{ box_with('place', 'reported.at', {'rank': 4}) }} end as at
+        case when on_arrival.intake is null then reported.at else {{ row_with('reported.at', 'box_place', {'rank': 4}) }} end as at
     from reported
     left join on_arrival on reported.intake = on_arrival.intake and reported.place = on_arrival.place
 

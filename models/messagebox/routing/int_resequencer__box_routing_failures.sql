@@ -107,7 +107,7 @@ asked as (
         cast(null as bigint) as place,
         cast(null as struct<intake: bigint, place: bigint>) as input,
         cast(null as string) as action_id,
-        cast(null as {{ box_type('place') }}) as at,
+        cast(null as {{ row_type('box_place') }}) as at,
         cast(null as string) as problem
     from wave
     where false

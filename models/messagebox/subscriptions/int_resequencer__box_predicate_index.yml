@@ -41,14 +41,14 @@ unit_tests:
       - input: ref('int_resequencer__box_subscription_periods')
         format: sql
         rows: |
-          select subscription, 1L as version, 'started' as status, cast(null as {% raw %}{{ box_type('place') }}{% endraw %}) as from_place, cast(null as {% raw %}{{ box_type('place') }}{% endraw %}) as until_place
+          select subscription, 1L as version, 'started' as status, cast(null as {% raw %}{{ row_type('box_place') }}{% endraw %}) as from_place, cast(null as {% raw %}{{ row_type('box_place') }}{% endraw %}) as until_place
           from values ('eq'), ('eq_in'), ('in'), ('folded'), ('near'), ('below'), ('wide'), ('backward'), ('rare') as statuses (subscription)
       - input: ref('int_resequencer__box_subscription_definitions')
         format: sql
         rows: |
           select
               subscription, 1L as version, false as is_removed,
-              from_json(concat('{"groups": [[', replace(replace(predicates, '(', '{"property": '), ')', '}]}'), ']], "correlate": [], "is_ordered": false, "is_unrouted": false}'), '{% raw %}{{ box_type('definition') }}{% endraw %}') as definition
+              from_json(concat('{"groups": [[', replace(replace(predicates, '(', '{"property": '), ')', '}]}'), ']], "correlate": [], "is_ordered": false, "is_unrouted": false}'), '{% raw %}{{ row_type('box_definition') }}{% endraw %}') as definition
           from (
               select subscription, replace(replace(predicates, "'", '"'), '|', ', "ignore_case": false, "operands": [{"type": ') as predicates
               from values
@@ -65,7 +65,7 @@ unit_tests:
           union all
           select
               'folded' as subscription, 1L as version, false as is_removed,
-              from_json('{"groups": [[{"property": "a", "operator": "in", "ignore_case": true, "operands": [{"type": "text", "value": "x"}]}]], "correlate": [], "is_ordered": false, "is_unrouted": false}', '{% raw %}{{ box_type('definition') }}{% endraw %}') as definition
+              from_json('{"groups": [[{"property": "a", "operator": "in", "ignore_case": true, "operands": [{"type": "text", "value": "x"}]}]], "correlate": [], "is_ordered": false, "is_unrouted": false}', '{% raw %}{{ row_type('box_definition') }}{% endraw %}') as definition
     expect:
       format: dict
       rows:

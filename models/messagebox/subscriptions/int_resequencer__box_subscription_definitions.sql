@@ -36,8 +36,8 @@ final as (
         subscription,
         version,
         is_removed,
-        from_json(definition, {{ sql_text(box_type('definition')) }}) as definition,
-        {{ box_struct('place', {
+        from_json(definition, {{ sql_text(row_type('box_definition')) }}) as definition,
+        {{ row_of('box_place', {
             'us': 'coalesce(unix_micros(valid_from), -9223372036854775808)', 'is_late': 'case when valid_from is null then 0 else 1 end',
             'run': 'case when valid_from is null then 0 else valid_from_run end', 'rank': 0,
             'own_us': 'coalesce(unix_micros(valid_from), -9223372036854775808)', 'intake': 0, 'place': 0, 'turn': 0,

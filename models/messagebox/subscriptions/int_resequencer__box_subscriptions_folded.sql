@@ -76,7 +76,7 @@ begun as (
         named_struct(
             'status', coalesce(before.status.status, 'removed'), 'wanted', before.status.wanted, 'version', before.status.version,
             'terminates', coalesce(definitions.terminates, false),
-            'begun', cast(array() as array<{{ box_type('status') }}>), 'answers', cast(array() as array<{{ box_type('answer') }}>)
+            'begun', cast(array() as array<{{ row_type('box_status') }}>), 'answers', cast(array() as array<{{ row_type('box_answer') }}>)
         ) as zero
     from before
     full outer join happened on before.subscription = happened.subscription
@@ -105,7 +105,7 @@ final as (
                     then named_struct(
                         'status', state.status, 'wanted', state.wanted, 'version', state.version, 'terminates', state.terminates,
                         'begun', state.begun,
-                        'answers', concat(state.answers, array({{ box_struct('answer', {
+                        'answers', concat(state.answers, array({{ row_of('box_answer', {
                             'intake': 'event.intake', 'place': 'event.place',
                             'problem': "case state.status when 'removed' then 'unknown_subscription' else 'not_applicable' end",
                         }) }}))
@@ -114,7 +114,7 @@ final as (
                     'status', {{ next_subscription_status() }},
                     'wanted', case when event.what = 'settings' then event.wanted else state.wanted end,
                     'version', coalesce(event.version, state.version), 'terminates', coalesce(event.terminates, state.terminates),
-                    'begun', concat(state.begun, array({{ box_struct('status', {
+                    'begun', concat(state.begun, array({{ row_of('box_status', {
                         'status': next_subscription_status(), 'wanted': "case when event.what = 'settings' then event.wanted else state.wanted end",
                         'version': 'coalesce(event.version, state.version)', 'from_place': 'event.at', 'changed_by': 'event.changed_by',
                         'starts': next_subscription_status() ~ " = 'started' and state.status <> 'started'",
@@ -123,7 +123,7 @@ final as (
                     }) }})),
                     'answers', case
                         when event.what = 'settings' then state.answers
-                        else concat(state.answers, array({{ box_struct('answer', {
+                        else concat(state.answers, array({{ row_of('box_answer', {
                             'intake': 'event.intake', 'place': 'event.place',
                         }) }}))
                     end

@@ -45,13 +45,13 @@ unit_tests:
       - input: ref('int_resequencer__box_batch')
         format: sql
         rows: |
-          select 1L as previous, {% raw %}{{ box_struct('place', {'us': 10}) }} as from_place, {{ box_struct('place', {'us': 20}) }} as until_place{% endraw %}
+          select 1L as previous, {% raw %}{{ row_of('box_place', {'us': 10}) }} as from_place, {{ row_of('box_place', {'us': 20}) }} as until_place{% endraw %}
       - input: ref('int_resequencer__box_subscription_definitions')
         format: sql
         rows: |
           select
               name as subscription, cast(version as bigint) as version, is_removed, named_struct('status', wanted, 'on_unenlist', on_unenlist) as definition,
-              {% raw %}{{ box_struct('place', {'us': 'us', 'rank': 0}) }}{% endraw %} as at
+              {% raw %}{{ row_of('box_place', {'us': 'us', 'rank': 0}) }}{% endraw %} as at
           from values
               ('stopped_by_action', 1, false, 'started', 'keep', 0),
               ('new', 2, false, 'started', 'keep', 10), ('new_and_stopped', 2, false, 'stopped', 'keep', 10), ('new_later', 2, false, 'started', 'keep', 20),
@@ -65,7 +65,7 @@ unit_tests:
         rows: |
           select
               named_struct('subscription', name, 'action_id', concat(action, ' ', us)) as record, action, cast(us as bigint) as intake, 0L as place,
-              {% raw %}{{ box_struct('place', {'us': 'us', 'rank': 2}) }}{% endraw %} as at, case when action = 'start' and us = 19 then named_struct('reason', 'no_time', 'detail', 'x') end as fault
+              {% raw %}{{ row_of('box_place', {'us': 'us', 'rank': 2}) }}{% endraw %} as at, case when action = 'start' and us = 19 then named_struct('reason', 'no_time', 'detail', 'x') end as fault
           from values
               ('stopped_by_action', 'stop', 12), ('new_and_stopped', 'start', 10), ('unenlisted', 'unenlist', 12), ('enlisted', 'enlist', 12), ('started_from_unenlisted', 'start', 12),
               ('impossible', 'enlist', 11), ('impossible', 'start', 12), ('gone', 'start', 12), ('never_was', 'stop', 12),

@@ -26,7 +26,7 @@ passed as (
         coalesce(arrived_us, at_us) as arrived_us,
         subscription,
         version,
-        {{ box_struct('founder', {
+        {{ row_of('box_founder', {
             'intake': 'coalesce(founder_intake, intake)', 'place': 'coalesce(founder_place, place)',
             'message_id': 'coalesce(founder_message_id, message_id)',
             'subscription': 'coalesce(founder_subscription, subscription)', 'given': 'given_instance',
@@ -116,7 +116,7 @@ together as (
         arrived_us,
         subscription,
         version,
-        {{ box_struct('founder', {'given': 'instance_uid'}) }} as founder,
+        {{ row_of('box_founder', {'given': 'instance_uid'}) }} as founder,
         status_code,
         at_us,
         'Q' as queue,
