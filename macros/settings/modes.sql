@@ -20,116 +20,27 @@
         From link_setting: linked_by, link.
     -#}
     {%- set fields = table.ruleset -%}
-    {%- set auto = _auto_bake_time_setting(setting, entry) -%}
-    {%- set bake_us = auto.initial_us if auto
-        else duration_us(setting ~ '.bake_time', entry.bake_time) if entry.get('bake_time') is not none else none -%}
-    {%- set session_us = duration_us(setting ~ '.session_timeout', entry.session_timeout) if entry.get('session_timeout') is not none
-        else none -%}
-    {%- if session_us == 0 -%}
-        {%- set session_us = none -%}
-    {%- endif -%}
-    {%- if session_us is not none and (bake_us or 0) > 0 -%}
+    {%- for field in ['session_window', 'on_gap', 'hold', 'duplicates', 'on_overflow'] if entry.get(field) is not none -%}
+        {%- do choice_setting(setting ~ '.' ~ field, entry[field], fields[field].choices) -%}
+    {%- endfor -%}
+    {%- set orders = order_setting(setting ~ '.order', entry.get('order'), is_composite, fields.order) -%}
+    {%- do check_combinations(setting, entry, key_type, is_composite) -%}
+
+    {%- set auto, durations = _auto_bake_time_setting(setting, entry), {} -%}
+    {%- for field in ['session_timeout', 'heartbeat', 'partial_after', 'start_after'] + ([] if auto else ['bake_time']) -%}
+        {%- do durations.update({field: duration_us(setting ~ '.' ~ field, entry[field]) if entry.get(field) is not none else none}) -%}
+    {%- endfor -%}
+    {%- if durations.partial_after == 0 -%}
         {%- do setting_error(
-            setting ~ '.session_timeout',
-            'is set together with bake_time, but these are two different modes',
-            'remove it to hold each message for the bake_time, or remove bake_time to hold all messages until the session is inactive'
+            setting ~ '.partial_after', 'is 0, so every message would be released alone', 'use a duration such as 60s, or remove it'
         ) -%}
     {%- endif -%}
-    {%- if session_us is not none -%}
-        {%- set bake_us = none -%}
-        {%- for field in ['start', 'start_after', 'step', 'on_gap', 'wrap_at', 'wrap_to', 'hold'] if field in entry -%}
-            {%- do setting_error(
-                setting ~ '.' ~ field,
-                'is set together with session_timeout, which sorts the messages that arrived and does not track gaps',
-                'remove it'
-            ) -%}
-        {%- endfor -%}
-    {%- endif -%}
+    {%- set session_us, on_gap = durations.session_timeout or none, entry.get('on_gap') -%}
     {%- set is_sequence = key_type == 'sequence' and session_us is none -%}
+    {%- set bake_us = none if session_us else auto.initial_us if auto else durations.bake_time -%}
     {%- if not is_sequence and session_us is none and bake_us is none -%}
         {#- Any other key type without bake_time is QBroker's static mode (docs/ordering-options.md). -#}
         {%- set bake_us = 0 -%}
-    {%- endif -%}
-    {%- if entry.get('session_window') is not none -%}
-        {%- do choice_setting(setting ~ '.session_window', entry.session_window, fields.session_window.choices) -%}
-        {%- if session_us is none -%}
-            {%- do setting_error(
-                setting ~ '.session_window', 'is set without session_timeout', 'remove it, or set a session_timeout'
-            ) -%}
-        {%- endif -%}
-    {%- endif -%}
-    {%- set heartbeat_us = duration_us(setting ~ '.heartbeat', entry.heartbeat) if entry.get('heartbeat') is not none else none -%}
-
-    {#- Gaps. -#}
-    {%- set on_gap = entry.get('on_gap') -%}
-    {%- if on_gap is not none -%}
-        {%- do choice_setting(setting ~ '.on_gap', on_gap, fields.on_gap.choices) -%}
-        {%- if key_type != 'sequence' -%}
-            {%- do setting_error(
-                setting ~ '.on_gap', 'is set for key_type ' ~ key_type, 'remove it, because only key_type sequence has gaps'
-            ) -%}
-        {%- elif on_gap == 'wait' and bake_us is not none -%}
-            {%- do setting_error(
-                setting ~ '.on_gap',
-                'is wait although there is a bake_time',
-                'use skip, stand_in or suspend, or remove bake_time to wait forever'
-            ) -%}
-        {%- elif on_gap != 'wait' and bake_us is none -%}
-            {%- do setting_error(
-                setting ~ '.on_gap',
-                'is ' ~ on_gap ~ ' without a bake_time',
-                'use wait, or set a bake_time after which a missing number counts as a gap'
-            ) -%}
-        {%- endif -%}
-    {%- endif -%}
-    {%- if entry.get('max_stand_ins') is not none and on_gap != 'stand_in' -%}
-        {%- do setting_error(setting ~ '.max_stand_ins', 'is set without on_gap: stand_in', 'remove it, or set on_gap: stand_in') -%}
-    {%- endif -%}
-    {%- if entry.get('hold') is not none -%}
-        {%- do choice_setting(setting ~ '.hold', entry.hold, fields.hold.choices) -%}
-        {%- if key_type != 'sequence' -%}
-            {%- do setting_error(
-                setting ~ '.hold',
-                'is set for key_type ' ~ key_type,
-                'remove it, because only key_type sequence can tell when a sequence is complete'
-            ) -%}
-        {%- endif -%}
-    {%- endif -%}
-
-    {%- if entry.get('duplicates') is not none -%}
-        {%- do choice_setting(setting ~ '.duplicates', entry.duplicates, fields.duplicates.choices) -%}
-        {%- if key_type == 'sequence' and entry.duplicates == 'release' -%}
-            {%- do setting_error(
-                setting ~ '.duplicates',
-                'is release for key_type sequence, which releases each number only once',
-                'use bypass, or use a sorted key_type such as long'
-            ) -%}
-        {%- endif -%}
-        {%- if not is_sequence and entry.duplicates == 'replace' -%}
-            {%- do setting_error(
-                setting ~ '.duplicates',
-                'is replace for ' ~ ('session_timeout' if session_us is not none else 'key_type ' ~ key_type)
-                ~ ', where messages with equal keys need not be duplicates',
-                'use bypass or release, or use key_type sequence without session_timeout'
-            ) -%}
-        {%- endif -%}
-        {%- if entry.duplicates == 'replace' and entry.get('session_size') is not none -%}
-            {%- do setting_error(
-                setting ~ '.duplicates',
-                'is replace together with session_size, which could reject the replacement',
-                'use bypass, or remove session_size'
-            ) -%}
-        {%- endif -%}
-    {%- endif -%}
-
-    {#- Directions and counters. -#}
-    {%- set orders = order_setting(setting ~ '.order', entry.get('order'), is_composite, fields.order) -%}
-    {%- if entry.get('wrap_at') is not none and (key_type != 'sequence' or 'descending' in orders or entry.get('step', 1) != 1) -%}
-        {%- do setting_error(
-            setting ~ '.wrap_at',
-            'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'order descending or a step'),
-            'remove it, because only a sequence that counts up by 1 can wrap'
-        ) -%}
     {%- endif -%}
 
     {%- if is_composite and is_sequence and entry.get('wrap_at') is none -%}
@@ -142,102 +53,9 @@
     {%- endif -%}
     {%- set wrap_at = integer_setting(setting ~ '.wrap_at', entry.wrap_at, fields.wrap_at) if entry.get('wrap_at') is not none
         else none -%}
-    {%- if entry.get('wrap_to') is not none and wrap_at is none -%}
-        {%- do setting_error(
-            setting ~ '.wrap_to', 'is set without wrap_at', 'remove it, or set wrap_at to the largest number plus 1'
-        ) -%}
-    {%- endif -%}
     {%- set wrap_to = integer_setting(setting ~ '.wrap_to', entry.wrap_to, dict(fields.wrap_to, most=wrap_at - 2))
         if entry.get('wrap_to') is not none else 0 -%}
-
-    {#- Buffer limit. -#}
-    {%- if entry.get('on_overflow') is not none -%}
-        {%- do choice_setting(setting ~ '.on_overflow', entry.on_overflow, fields.on_overflow.choices) -%}
-        {%- if entry.get('session_size') is none -%}
-            {%- do setting_error(setting ~ '.on_overflow', 'is set without session_size', 'remove it, or set a session_size') -%}
-        {%- endif -%}
-    {%- endif -%}
-
-    {%- if entry.get('session_size') is not none and entry.get('hold') is not none -%}
-        {%- do setting_error(
-            setting ~ '.session_size', 'is set together with hold, which never releases part of a sequence', 'remove it, or remove hold'
-        ) -%}
-    {%- endif -%}
-    {%- if entry.get('session_size') is not none and on_gap == 'stand_in' -%}
-        {%- do setting_error(
-            setting ~ '.session_size',
-            'is set together with on_gap: stand_in, but numbers that an overflow skips get no stand-ins',
-            'remove it, or use another on_gap'
-        ) -%}
-    {%- endif -%}
-
-    {%- set partial_us = duration_us(setting ~ '.partial_after', entry.partial_after) if entry.get('partial_after') is not none
-        else none -%}
-    {%- if partial_us is not none and entry.get('hold') is none -%}
-        {%- do setting_error(
-            setting ~ '.partial_after',
-            'is set without hold: whole_sequence',
-            'remove it, or set hold: whole_sequence'
-        ) -%}
-    {%- elif partial_us == 0 -%}
-        {%- do setting_error(
-            setting ~ '.partial_after', 'is 0, so every message would be released alone', 'use a duration such as 60s, or remove it'
-        ) -%}
-    {%- elif partial_us is not none and heartbeat_us -%}
-        {%- do setting_error(
-            setting ~ '.partial_after',
-            'is set together with heartbeat, which could release messages after their sequence has ended',
-            'remove it, or remove heartbeat'
-        ) -%}
-    {%- elif partial_us is not none and on_gap == 'stand_in' -%}
-        {%- do setting_error(
-            setting ~ '.partial_after',
-            'is set together with on_gap: stand_in, but numbers that a partial sequence skips get no stand-ins',
-            'remove it, or use another on_gap'
-        ) -%}
-    {%- endif -%}
-
-    {#- Epochs. -#}
     {%- set reopens = boolean_setting(setting ~ '.reopen', entry.reopen) if entry.get('reopen') is not none else false -%}
-    {%- set unlike = {
-        'session_timeout': 'which already starts new sessions',
-        'heartbeat': 'which could release a message after the next epoch has started',
-        'session_size': 'which would make the end of an epoch depend on when runs happen',
-    } -%}
-    {%- for field in unlike if reopens and entry.get(field) is not none -%}
-        {%- do setting_error(
-            setting ~ '.reopen', 'is set together with ' ~ field ~ ', ' ~ unlike[field], 'remove it, or remove ' ~ field
-        ) -%}
-    {%- endfor -%}
-    {%- if reopens and on_gap == 'stand_in' -%}
-        {%- do setting_error(
-            setting ~ '.reopen',
-            'is set together with on_gap: stand_in, which can suspend a sequence',
-            'remove it, or use another on_gap'
-        ) -%}
-    {%- endif -%}
-
-    {%- set start_after_us = duration_us(setting ~ '.start_after', entry.start_after) if entry.get('start_after') is not none else none -%}
-    {%- if start_after_us is not none and partial_us is not none -%}
-        {%- do setting_error(
-            setting ~ '.start_after',
-            'is set together with partial_after, and both are counted from the first arrival',
-            'remove it, or remove partial_after'
-        ) -%}
-    {%- elif start_after_us is not none and entry.get('duplicates') == 'replace' -%}
-        {%- do setting_error(
-            setting ~ '.start_after',
-            'is set together with duplicates: replace, which can replace the first arrival',
-            'remove it, or remove duplicates'
-        ) -%}
-    {%- endif -%}
-    {%- if start_after_us is not none and reopens -%}
-        {%- do setting_error(
-            setting ~ '.start_after',
-            'is set together with reopen, which starts each epoch as a new sequence',
-            'remove it, or remove reopen'
-        ) -%}
-    {%- endif -%}
 
     {%- set mode = _delivery_setting(setting, entry, fields) -%}
     {%- do mode.update({
@@ -247,15 +65,15 @@
         'alarm_us': bake_us if on_gap == 'suspend' else none,
         'session_us': session_us,
         'is_tumbling': entry.get('session_window') == 'tumbling',
-        'heartbeat_us': heartbeat_us or none,
+        'heartbeat_us': durations.heartbeat or none,
         'on_gap': on_gap or ('wait' if bake_us is none else 'skip'),
         'max_stand_ins': integer_setting(setting ~ '.max_stand_ins', entry.get('max_stand_ins', 1000), fields.max_stand_ins)
             if on_gap == 'stand_in' else none,
         'holds_whole': entry.get('hold') == 'whole_sequence',
-        'partial_us': partial_us,
+        'partial_us': durations.partial_after,
         'is_descending': orders[0] == 'descending',
         'differs_in_order': orders[0] != orders[-1],
-        'start_after_us': start_after_us,
+        'start_after_us': durations.start_after,
         'wrap_at': wrap_at if not is_composite else none,
         'wrap_to': wrap_to or none,
         'reopens': reopens,
@@ -269,9 +87,9 @@
             if entry.get('session_size') is not none else none,
         'on_overflow': entry.get('on_overflow', 'release'),
     }) -%}
-    {%- do mode.update(link_setting(setting, entry, key_type, is_composite)) -%}
+    {%- do mode.update(link_setting(setting, entry)) -%}
     {%- do mode.update(
-        restart_setting(setting, entry, key_type, is_composite, none if is_composite or wrap_at is none else wrap_at - wrap_to, table)
+        restart_setting(setting, entry, key_type, none if is_composite or wrap_at is none else wrap_at - wrap_to, table)
     ) -%}
     {%- do return(mode) -%}
 {%- endmacro %}
@@ -289,14 +107,6 @@
             ) -%}
         {%- endfor -%}
         {%- do return(none) -%}
-    {%- endif -%}
-    {%- for field in ['reopen'] if entry.get(field) -%}
-        {%- do setting_error(setting ~ '.bake_time', 'is auto together with ' ~ field, 'use a duration, or remove ' ~ field) -%}
-    {%- endfor -%}
-    {%- if entry.get('on_gap', 'skip') != 'skip' -%}
-        {%- do setting_error(
-            setting ~ '.on_gap', 'is ' ~ entry.on_gap ~ ' with bake_time: auto', 'use skip, or set bake_time to a duration'
-        ) -%}
     {%- endif -%}
     {%- set from_us = duration_us(setting ~ '.bake_time_min', entry.get('bake_time_min', '1s')) -%}
     {%- set to_us = duration_us(setting ~ '.bake_time_max', entry.get('bake_time_max', '1h')) -%}
@@ -321,9 +131,6 @@
     {%- endif -%}
     {%- if value is not mapping or not value -%}
         {%- do setting_error(setting, 'is ' ~ value | tojson, 'use a mapping such as {body: lost, properties: {kind: stand_in}}') -%}
-    {%- endif -%}
-    {%- if entry.get('on_gap') != 'stand_in' -%}
-        {%- do setting_error(setting, 'is set without on_gap: stand_in', 'remove it, or set on_gap: stand_in') -%}
     {%- endif -%}
     {%- for field in value if field not in fields -%}
         {%- do unknown_name_error(setting, field, fields | list) -%}
@@ -427,31 +234,6 @@
             'is ' ~ entry[field] ~ ', but no delivery outcomes are configured',
             'remove it, or set resequencer__deliveries'
         ) -%}
-    {%- endfor -%}
-    {%- for field in ['hold', 'session_timeout'] if given and entry.get(field) is not none -%}
-        {%- do setting_error(
-            setting ~ '.' ~ given[0], 'is set together with ' ~ field ~ ', which releases many messages at once',
-            'remove it, or remove ' ~ field
-        ) -%}
-    {%- endfor -%}
-    {%- set unlike = {
-        'session_timeout': 'which already ends inactive sessions', 'reopen': 'which starts a new epoch after a sequence ends',
-    } -%}
-    {%- for field in unlike if entry.get(field) is not none and entry.get(field) is not sameas false -%}
-        {%- if expire_us is not none and field == 'session_timeout' -%}
-            {%- do setting_error(
-                setting ~ '.expire_after',
-                'is set together with ' ~ field ~ ', ' ~ unlike[field],
-                'remove it, or remove ' ~ field
-            ) -%}
-        {%- endif -%}
-        {%- if on_failure == 'terminate' and field == 'reopen' -%}
-            {%- do setting_error(
-                setting ~ '.on_failure',
-                'is terminate together with ' ~ field ~ ', ' ~ unlike[field] ~ ', and the epoch of a message must not depend on a delivery',
-                'use another value, or remove ' ~ field
-            ) -%}
-        {%- endif -%}
     {%- endfor -%}
     {%- set is_reported = delivers and entry.get('hold') is none and entry.get('session_timeout') is none -%}
     {%- do return({

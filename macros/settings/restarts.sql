@@ -1,4 +1,4 @@
-{% macro restart_setting(setting, entry, key_type, is_composite, counter_count, table) -%}
+{% macro restart_setting(setting, entry, key_type, counter_count, table) -%}
     {#-
         The fields for senders that restart under the same id, and for other checks against earlier messages (docs/ordering-options.md):
           restarts           whether restarts are detected (restart)
@@ -30,21 +30,6 @@
             ) -%}
         {%- endif -%}
     {%- endfor -%}
-    {%- if entry.get('unique_ids') is not none and (entry.get('type') == 'claim' or entry.get('id') is not none) -%}
-        {%- do setting_error(
-            setting ~ '.unique_ids',
-            'is set together with ' ~ ('type: claim' if entry.get('type') == 'claim' else 'id')
-            ~ ', which lets several messages share one id',
-            'remove it, or stop using claims'
-        ) -%}
-    {%- endif -%}
-    {%- if fields.reopen_after_us is not none and not reopens -%}
-        {%- do setting_error(
-            setting ~ '.reopen_after',
-            'is set without reopen, so a sequence accepts no messages after its end',
-            'remove it, or set reopen: true'
-        ) -%}
-    {%- endif -%}
     {%- if entry.get('max_gap') is not none -%}
         {%- do fields.update({'max_gap': integer_setting(setting ~ '.max_gap', entry.max_gap, table.ruleset.max_gap)}) -%}
     {%- endif -%}
@@ -97,68 +82,6 @@
             ) -%}
         {%- endif -%}
     {%- endif -%}
-    {%- for field in ['restart', 'max_gap', 'reopen_after'] if entry.get(field) is not none -%}
-        {%- if key_type != 'sequence' or entry.get('session_timeout') is not none -%}
-            {%- do setting_error(
-                setting ~ '.' ~ field,
-                'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'session_timeout'),
-                'remove it, because only key_type sequence without session_timeout compares a number with earlier ones'
-            ) -%}
-        {%- endif -%}
-        {%- if is_composite -%}
-            {%- do setting_error(
-                setting ~ '.' ~ field, 'is set together with a key of two parts', 'remove it, or use a key of one part'
-            ) -%}
-        {%- endif -%}
-        {%- for other in ['partial_after', 'start_after'] if entry.get(other) is not none -%}
-            {%- do setting_error(
-                setting ~ '.' ~ field,
-                'is set together with ' ~ other ~ ', which would delay a message that opens an epoch',
-                'remove it, or remove ' ~ other
-            ) -%}
-        {%- endfor -%}
-        {%- if entry.get('duplicates') == 'replace' -%}
-            {%- do setting_error(
-                setting ~ '.' ~ field,
-                'is set together with duplicates: replace, which can replace a message after its number was compared',
-                'remove it, or set duplicates: bypass'
-            ) -%}
-        {%- endif -%}
-        {%- if entry.get('session_size') is not none -%}
-            {%- do setting_error(
-                setting ~ '.' ~ field,
-                'is set together with session_size, which would make the end of an epoch depend on when runs happen',
-                'remove it, or remove session_size'
-            ) -%}
-        {%- endif -%}
-    {%- endfor -%}
-    {%- set unlike = {
-        'heartbeat': (entry.get('heartbeat') is not none, 'which could release a message after the next epoch has started'),
-        'on_gap: stand_in': (entry.get('on_gap') == 'stand_in', 'which can suspend a sequence'),
-        'on_failure: terminate': (entry.get('on_failure') == 'terminate', 'but the epoch of a message must not depend on a delivery'),
-        'bake_time: auto': (entry.get('bake_time') == 'auto', 'which could change the bake time while a number waits for confirmation'),
-    } -%}
-    {%- for name, why in unlike.items() if fields.restarts and why[0] -%}
-        {%- do setting_error(
-            setting ~ '.restart', 'is set together with ' ~ name ~ ', ' ~ why[1], 'remove it, or remove ' ~ name
-        ) -%}
-    {%- endfor -%}
-
-    {%- if fields.max_gap is not none and entry.get('bake_time') == 'auto' -%}
-        {%- do setting_error(
-            setting ~ '.max_gap',
-            'is set together with ' ~ 'bake_time: auto, ' ~ unlike['bake_time: auto'][1],
-            'remove it, or set bake_time to a duration'
-        ) -%}
-    {%- endif -%}
-    {%- if fields.max_gap is not none and entry.get('on_gap') == 'stand_in' and entry.get('expire_after') is not none -%}
-        {%- do setting_error(
-            setting ~ '.max_gap',
-            'is set together with on_gap: stand_in and expire_after, so a run cannot tell whether a gap keeps'
-            ' the sequence from expiring',
-            'remove one of the three'
-        ) -%}
-    {%- endif -%}
     {%- for field,
         distance in {'max_gap': fields.max_gap, 'restart.forward': fields.forward}.items()
         if distance is not none and distance < entry.get('step', 1) | int(1) -%}
@@ -201,15 +124,6 @@
         or entry.get('start_after') is not none -%}
     {#- With span_to and previous no action ends an epoch (int_resequencer__close_and_reset_actions). -#}
     {%- set is_linked = entry.get('span_to') is not none or entry.get('previous') is not none -%}
-    {%- if counter_count is not none and reopens and goes_by_itself -%}
-        {%- set field = 'partial_after' if entry.get('partial_after') is not none else 'duplicates: replace' -%}
-        {%- do setting_error(
-            setting ~ '.wrap_at',
-            'is set together with reopen and ' ~ field ~ ', but a counter that wraps and reopens is read one message at a time, which '
-            ~ field ~ ' does not support',
-            'remove it, or remove reopen or ' ~ field
-        ) -%}
-    {%- endif -%}
     {%- do fields.update({
         'follows': key_type == 'sequence' and (
             is_compared or (is_linked and reopens)

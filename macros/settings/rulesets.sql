@@ -117,14 +117,8 @@
         ) -%}
     {%- endif -%}
     {%- set key = key_setting(setting ~ '.key', entry.get('key', '##arrived_at##' if key_type == 'arrival' else '##sequence_number##')) -%}
-    {%- if key_type == 'arrival' -%}{%- do arrival_setting(setting, entry) -%}{%- endif -%}
     {%- set mode = mode_setting(setting, entry, key_type, key | length > 1, table) -%}
     {%- set start = entry.get('start', 1) -%}
-    {%- if key_type != 'sequence' and 'start' in entry -%}
-        {%- do setting_error(
-            setting ~ '.start', 'is set for key_type ' ~ key_type, 'remove it, because only key_type sequence has a start number'
-        ) -%}
-    {%- endif -%}
     {%- if start != 'auto' -%}
         {%- set start = integer_setting(setting ~ '.start (auto is the other choice)', start) -%}
     {%- elif mode.bake_us is none and mode.start_after_us is none -%}
@@ -136,11 +130,7 @@
         ) -%}
     {%- endif -%}
     {%- if mode.start_after_us is not none and start != 'auto' -%}
-        {%- do setting_error(
-            setting ~ '.start_after',
-            'is set for ' ~ ('key_type ' ~ key_type if key_type != 'sequence' else 'start ' ~ start),
-            'remove it' ~ (', or set start: auto' if key_type == 'sequence' else ', because only key_type sequence has a start number')
-        ) -%}
+        {%- do setting_error(setting ~ '.start_after', 'is set for start ' ~ start, 'remove it, or set start: auto') -%}
     {%- endif -%}
     {%- set lowest = mode.wrap_to or 0 -%}
     {%- if mode.wrap_at is not none and start != 'auto' and not lowest <= start < mode.wrap_at -%}
@@ -153,11 +143,6 @@
     {%- if start == 'auto' and entry.get('step', 1) != 1 -%}
         {%- do setting_error(
             setting ~ '.step', 'is set with start: auto, but steps need a known start', 'use 1, or set start to a number'
-        ) -%}
-    {%- endif -%}
-    {%- if key_type != 'sequence' and 'step' in entry -%}
-        {%- do setting_error(
-            setting ~ '.step', 'is set for key_type ' ~ key_type, 'remove it, because only key_type sequence has steps'
         ) -%}
     {%- endif -%}
     {%- if key_type == 'sequence' and mode.is_descending and 'start' not in entry and mode.mode == 'sequence' -%}
