@@ -14,8 +14,6 @@ models:
         description: The ingest position of the message.
       - name: place
         description: Its place within the intake. The two identify the message, except that identical rows of a source table share them.
-      - name: was_gap_filled
-        description: Whether it is the first message for a number that an operator had filled.
       - name: late_by_ms
         description: The delay in milliseconds. Null if an operator had filled the number, or if a held sequence had released nothing yet.
 
@@ -25,7 +23,7 @@ unit_tests:
     description: >
       Times are in milliseconds. highest: 5 is released at 10, 9 at 20 and 12 at 30, so a message at 25 is late by 5. equal: one 5
       is released at 10 and another at 20, and the first counts. threshold: an earlier run released 7 at 4. claims: a claim at 8 is
-      also a threshold. filled: the delay is null. whole: a held sequence is released at 10. unfinished: a held sequence has
+      also a threshold. filled: it has no delay. whole: a held sequence is released at 10. unfinished: a held sequence has
       released nothing. by_itself: the last flag of the late message releases the sequence just before it. behind_last: the held
       message turns out to be above the last number. on_time: no message is late, so there are no rows. twice: two identical table
       rows give one row.
@@ -77,7 +75,6 @@ unit_tests:
         equal,3,15
         threshold,3,21
         claims,3,17
-        filled,4,
         whole,4,15
         unfinished,4,
         by_itself,9,0

@@ -102,8 +102,6 @@ unit_tests:
       number is released. goes_on: a message that an earlier run held is released. ticks: the last number is ready and waits for a
       tick. idle: nothing has changed. acted: a number is filled at 30, and a message is dropped at 40. Messages that are not
       orderable belong to no sequence.
-    overrides:
-      macros: {has_mode: false}
     given:
       - input: ref('int_resequencer__verdicts_with_gaps')
         format: sql
@@ -131,6 +129,8 @@ unit_tests:
                   ) end,
                   'last_key_value', cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}),
                   'link', cast(null as {% raw %}{{ row_type('link') }}{% endraw %}),
+                  'compared_with', cast(null as struct<position: bigint>), 'original_arrival', cast(null as struct<us: bigint>),
+                  'ends_at', cast(null as struct<us: bigint>),
                   'removed_at', case when reason = 'dropped' then named_struct('us', 40L) end
               ) as extras
           from (

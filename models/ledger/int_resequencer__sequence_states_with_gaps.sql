@@ -1,27 +1,17 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Updates the skipped ranges of each sequence: removes the numbers that have now arrived, and adds the new ranges. -#}
-{#- Merges neighbouring filled ranges that have the same state. -#}
-{%- set filled_ranges -%}
-    aggregate(
-            array_sort(filter(filled, one -> one.range_end <= threshold)),
-            cast(array() as array<{{ row_type('skipped_range') }}>),
-            (joined, one) -> case
-                when try_element_at(joined, -1).range_end + 1 = one.range_start and try_element_at(joined, -1).state = one.state
-                    then array_append(slice(joined, 1, size(joined) - 1), named_struct(
-                        'range_start', try_element_at(joined, -1).range_start, 'range_end', one.range_end, 'state', one.state,
-                        'detected_us', try_element_at(joined, -1).detected_us, 'blocking_us', try_element_at(joined, -1).blocking_us
-                    ))
-                else array_append(joined, one)
-            end
-        )
-{%- endset %}
-
 with states as (
 
     select
         *,
-        array_sort(came_after_all) as came
+        {% call with_feature_columns('ranges') %}
+        array_sort(came_after_all) as came,
+        skipped as known_ranges,
+        threshold as passed_up_to,
+        'skipped' as new_range_state,
+        true as gaps_block
+        {% endcall %}
     from {{ ref('int_resequencer__sequence_states') }}
 
 ),
@@ -30,8 +20,8 @@ split as (
 
     -- One row per sequence and epoch, with the remaining pieces of the earlier ranges and the ranges skipped in this batch.
     select
-        * except (came, skipped, gaps_below, filled),
-        flatten(transform(concat(skipped, {{ filled_ranges }}), one -> case
+        * except (came, skipped, known_ranges, gaps_below),
+        flatten(transform(known_ranges, one -> case
             when one.state = 'forgotten' then array(one)
             else transform(
                 filter(
@@ -58,13 +48,13 @@ split as (
             )
         end)) as before_ranges,
         transform(
-            filter(gaps_below, gap -> gap.range_end < threshold or gap.range_end < given_up_to or gap.is_given_up),
+            filter(gaps_below, gap -> gap.range_end < passed_up_to or gap.is_given_up),
             gap -> named_struct(
                 'range_start', gap.range_start, 'range_end', gap.range_end,
-                'state', coalesce(gap.state, case when max_stand_ins is not null then 'stood_in' else 'skipped' end),
+                'state', coalesce(gap.state, new_range_state),
                 'detected_us', gap.detected_us,
                 'blocking_us', greatest(
-                    gap.detected_us, case when not holds_whole then coalesce(gap.blocking_us, before.threshold_released_us) end
+                    gap.detected_us, case when gaps_block then coalesce(gap.blocking_us, before.threshold_released_us) end
                 )
             )
         ) as new_ranges

@@ -21,13 +21,14 @@ batch as (
 
 measured as (
 
-    -- awaits_tick: the message and all that are released with it are ready, and wait only for the heartbeat.
+    -- is_in_line: the message is ready, and waits only for its release time.
     select /*+ shuffle_hash(late) */
         standing.*,
+        {% call with_feature_columns('waits') %}
         late.late_by_ms,
-        coalesce(
-            standing.is_ready and (not standing.holds_whole or standing.release_moment.us <= (select batch.clock_us from batch)), false
-        ) as awaits_tick
+        coalesce(standing.is_ready, false) as is_in_line,
+        true as has_predecessors
+        {% endcall %}
     from standing
     left join late
         on
@@ -36,7 +37,6 @@ measured as (
             and standing.epoch = late.epoch
             and {{ original_arrival('standing.') }}.intake = late.intake
             and {{ original_arrival('standing.') }}.place = late.place
-            and standing.was_gap_filled = late.was_gap_filled
 
 ),
 
@@ -45,13 +45,14 @@ waiting as (
     -- One row per entry. A held message gets the reason why it waits.
     select
         * except (reason),
+        {% call with_feature_columns('reasons') %}
         case
-            when verdict <> 'pending' or reason <> 'baking' or delivery_block_reason is not null or awaits_tick then reason
+            when verdict <> 'pending' or reason <> 'baking' or is_in_line then reason
             when state.suspends_us <= (select batch.clock_us from batch) then 'suspended'
-            when algorithm in ('contiguous', 'linked') and coalesce(state.left_threshold, begins_at) is not null
-                then 'waiting_for_predecessor'
+            when has_predecessors and coalesce(state.left_threshold, begins_at) is not null then 'waiting_for_predecessor'
             else reason
         end as reason
+        {% endcall %}
     from measured
 
 ),
@@ -60,19 +61,16 @@ final as (
 
     -- Flags the messages that a gap blocks, and adds the detail of each failure.
     select
-        * except (awaits_tick),
-        verdict = 'pending' and algorithm in ('contiguous', 'linked') and is_orderable and not awaits_tick
+        * except (is_in_line, has_predecessors),
+        {% call with_feature_columns('details') %}
+        verdict = 'pending' and has_predecessors and is_orderable and not is_in_line
         and (coalesce(state.left_threshold, begins_at) is not null or reason = 'suspended') as is_blocked,
         case
             when not is_orderable or verdict <> 'failure' then message.rejection_detail
             when reason = 'last_conflict' and {{ is_contradictory() }} then 'is_last and sequence_total disagree about the last number'
             when reason = 'last_conflict' then concat('the last number is ', last_text, ', announced first')
-            when reason = 'dropped' then 'an operator has dropped it'
-            when reason = 'expired' then concat(
-                'the sequence ', case ended_by when 'expiration' then 'expired' when 'restart' then 'restarted' else 'was terminated' end,
-                ' at ', {{ utc_text('timestamp_micros(ended_us)') }}
-            )
         end as detail
+        {% endcall %}
     from waiting
 
 )

@@ -58,7 +58,7 @@ unit_tests:
       - input: ref('int_resequencer__late_message_delays')
         format: sql
         rows: |
-          select 1L as sequence_hash, 1L as epoch, 1L as intake, place, false as was_gap_filled, 15L as late_by_ms from values (1L), (2L) as late (place)
+          select 1L as sequence_hash, 1L as epoch, 1L as intake, place, 15L as late_by_ms from values (1L), (2L) as late (place)
     expect:
       format: csv
       rows: |

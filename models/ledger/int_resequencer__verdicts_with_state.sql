@@ -6,7 +6,12 @@
 -#}
 with verdicts as (
 
-    select * from {{ ref('int_resequencer__verdicts_with_gaps') }}
+    select
+        *,
+        {% call with_feature_columns('needs state') %}
+        writes_state or kind <> 'message' or verdict in ('pending', 'failure') as needs_state
+        {% endcall %}
+    from {{ ref('int_resequencer__verdicts_with_gaps') }}
 
 ),
 
@@ -20,28 +25,24 @@ final as (
 
     select /*+ shuffle_hash(sequences) */
         verdicts.*,
+        {% call with_feature_columns('verdicts with state') %}
         sequences.state,
         sequences.ranges,
-        sequences.came_after_all as came_now,
         sequences.has_changed,
         sequences.pending_count,
         sequences.waiting_count,
         sequences.begins_at,
         sequences.next_number,
         sequences.last_text,
-        case when sequences.is_ranked then sequences.top.key_value end as threshold_value,
-        case when sequences.is_ranked then coalesce(sequences.last_key_value, sequences.before_last_key_value) end as last_value,
         sequences.is_descending,
         sequences.step,
-        sequences.start_number,
-        sequences.ttl_us
+        sequences.start_number
+        {% endcall %}
     from verdicts
     left join sequences
         on
             verdicts.is_orderable
-            and (
-                verdicts.writes_state or verdicts.kind <> 'message' or verdicts.verdict in ('pending', 'failure') or verdicts.stand_ins > 0
-            )
+            and verdicts.needs_state
             and verdicts.sequence_hash = sequences.sequence_hash
             and verdicts.sequence_id = sequences.sequence_id
             and verdicts.epoch = sequences.epoch

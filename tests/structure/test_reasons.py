@@ -8,7 +8,7 @@ import pytest
 from lint.structure import ROOT, written_out
 
 REASONS = written_out(ROOT / "macros/ordering/reasons.sql")
-FOLDERS = ("models/routing", "models/ordering", "models/features", "models/ledger")
+FOLDERS = ("models/routing", "models/ordering", "models/features", "models/ledger", "macros/features")
 # These are reasons of rejected inputs and of filled gaps. No outlet shows them.
 OF_OTHER_ROWS = {"unknown_message", "unknown_sequence", "no_attempt", "not_applicable", "met"}
 COLUMN = r"(?:\w*reason|rejected_as)\b"
