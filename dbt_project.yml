@@ -15,7 +15,7 @@ docs-paths: [models]
 flags:
   send_anonymous_usage_stats: false
 
-on-run-start: "{{ validate_settings() }}"
+on-run-start: "{{ start_run() }}"
 on-run-end: "{{ log_batch() }}{{ restore_codegen() if builds_only_package() }}"
 
 models:

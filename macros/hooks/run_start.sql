@@ -1,12 +1,34 @@
-{% macro validate_settings() -%}
+{% macro start_run() -%}
     {#-
-        Runs before the first model of every invocation (on-run-start). An invalid setting stops the run here, before anything is written.
+        Runs before the first model of every command (on-run-start). All checks come before anything is written.
         Only the location of the lake is checked if another project builds only its own models.
     -#}
     {%- do check_lake_location() if execute -%}
     {%- set ours = [] -%}
     {%- for resource in selected_resources if resource.split('.')[1] == 'resequencer' -%}{%- do ours.append(resource) -%}{%- endfor -%}
     {%- if execute and not ours and flags.WHICH != 'run-operation' -%}{%- do return('') -%}{%- endif -%}
+    {%- do validate_settings() -%}
+    {%- if execute -%}
+        {%- set writes = flags.WHICH in ['run', 'build'] -%}
+        {%- do check_file_format() -%}
+        {%- do set_codegen_for_rows(0) -%}
+        {%- do register_stored_tables() if writes -%}
+        {%- set unnumbered = check_format() -%}
+        {%- do _check_sources() -%}
+        {%- do _check_settings_with_spark() -%}
+        {%- set last = previous_batch(model_relation('resequencer__ledger')) -%}
+        {%- do _check_lake(last, writes) -%}
+        {%- do restore_codegen() -%}
+        {%- if writes -%}
+            {%- do migrate_lake(unnumbered, last) -%}
+            {%- do create_messagebox() if has_subscriptions() -%}
+            {%- do delete_outdated_set_aside_rows() -%}
+        {%- endif -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro validate_settings() -%}
+    {#- The checks of the settings that need no Spark. -#}
     {%- do check_variable_names() -%}
     {%- set checked = settings() -%}
     {%- do warn_of_retired_settings() -%}
@@ -18,79 +40,70 @@
             'remove it, or use it with dbt show or dbt compile'
         ) -%}
     {%- endif -%}
-    {%- if execute -%}
-        {%- do check_file_format() -%}
-        {%- do set_codegen_for_rows(0) -%}
-        {%- set writes = flags.WHICH in ['run', 'build'] -%}
-        {%- do register_stored_tables() if writes -%}
-        {%- set unnumbered = check_format() -%}
-        {%- if checked.arrivals_relation is not none -%}
-            {%- set problem = query_error('select ' ~ checked.arrivals_cursor ~ ' from ' ~ checked.arrivals_relation) -%}
-            {%- if problem is not none -%}
-                {%- do setting_error(
-                    'resequencer__arrivals_relation',
-                    'cannot be read: ' ~ problem,
-                    'use an existing table or view that has the column named in resequencer__arrivals_cursor'
-                ) -%}
-            {%- endif -%}
-            {%- do check_columns(record_fields()) -%}
-            {%- do check_lookback() -%}
-        {%- elif checked.landing.format == 'table' -%}
-            {%- do check_partitioned_table(checked.landing) -%}
-        {%- elif checked.landing.format != 'kafka' -%}
-            {%- do check_landing(checked.landing, 'resequencer__arrivals') -%}
-            {%- do check_records_expression(checked.landing) -%}
+{%- endmacro %}
+
+{% macro _check_sources() -%}
+    {#- Checks that Spark can read the messages, the outcomes and the actions. -#}
+    {%- set checked = settings() -%}
+    {%- if checked.arrivals_relation is not none -%}
+        {%- set problem = query_error('select ' ~ checked.arrivals_cursor ~ ' from ' ~ checked.arrivals_relation) -%}
+        {%- if problem is not none -%}
+            {%- do setting_error(
+                'resequencer__arrivals_relation',
+                'cannot be read: ' ~ problem,
+                'use an existing table or view that has the column named in resequencer__arrivals_cursor'
+            ) -%}
         {%- endif -%}
-        {%- if checked.arrivals_relation is none and checked.landing.schema is not none -%}
-            {%- do check_columns(record_fields()) -%}
-        {%- endif -%}
-        {%- do check_passthrough() -%}
-        {%- for input in [checked.deliveries, checked.actions] if input is not none -%}
-            {%- do check_input(input) -%}
-        {%- endfor -%}
-        {%- do check_patterns(
-            checked.rulesets, 'resequencer__rulesets' if checked.subscriptions is none else 'resequencer__subscriptions'
-        ) -%}
-        {%- do check_subscriptions(subscription_definitions() or []) -%}
-        {%- do warn_of_missing_deliveries(subscription_definitions() or []) -%}
-        {%- do _check_message_expressions(_message_expressions(checked)) -%}
-        {%- if checked.advice and checked.python_models -%}
-            {%- do _check_advice_settings(checked) -%}
-        {%- endif -%}
-        {%- set ledger = model_relation('resequencer__ledger') -%}
-        {%- set last = previous_batch(ledger) -%}
-        {#- With as_of: newest, the clock is computed after the ingest. -#}
-        {%- if checked.as_of != 'newest' -%}{%- do run_clock(last) -%}{%- endif -%}
-        {%- if has_subscriptions() and not flags.FULL_REFRESH -%}
-            {%- do check_rebuilt_together(model_relation('resequencer__messagebox'), (last or {}).get('routed_to')) -%}
-        {%- endif -%}
-        {%- if last is not none -%}
-            {%- do check_position_kind(ledger, last) -%}
-            {%- do check_no_table_lost(ledger, last) -%}
-        {%- endif -%}
-        {%- set routes = checked.subscriptions is not none and writes -%}
-        {%- set routed = newest_messagebox_batch() if routes else none -%}
-        {%- if routes -%}
-            {%- do check_ordered_subscriptions(routed, (last or {}).get('routed_to')) -%}
-        {%- endif -%}
-        {%- if last is not none and not flags.FULL_REFRESH -%}
-            {%- do check_ledger_columns(ledger, last) -%}
-            {%- do check_order_groups(ledger, last) -%}
-        {%- elif last is not none -%}
-            {%- do check_history_is_complete(ledger) -%}
-        {%- endif -%}
-        {%- do restore_codegen() -%}
-        {%- if writes -%}
-            {%- do migrate_lake(unnumbered, last) -%}
-        {%- elif is_format_1(last) -%}
-            {%- do setting_error(ledger | string, 'is stored in format 1', 'call dbt run once, which migrates it') -%}
-        {%- endif -%}
-        {%- if routes -%}
-            {%- do check_messagebox(routed, flags.FULL_REFRESH) -%}
-            {%- do create_messagebox() -%}
-        {%- endif -%}
-        {%- do add_passthrough_column(ledger, last) if writes -%}
-        {%- do delete_outdated_set_aside_rows() -%}
+        {%- do check_columns(record_fields()) -%}
+        {%- do check_lookback() -%}
+    {%- elif checked.landing.format == 'table' -%}
+        {%- do check_partitioned_table(checked.landing) -%}
+    {%- elif checked.landing.format != 'kafka' -%}
+        {%- do check_landing(checked.landing, 'resequencer__arrivals') -%}
+        {%- do check_records_expression(checked.landing) -%}
+    {%- endif -%}
+    {%- if checked.arrivals_relation is none and checked.landing.schema is not none -%}
+        {%- do check_columns(record_fields()) -%}
+    {%- endif -%}
+    {%- do check_passthrough() -%}
+    {%- for input in [checked.deliveries, checked.actions] if input is not none -%}
+        {%- do check_input(input) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _check_settings_with_spark() -%}
+    {#- Checks the patterns, times and SQL expressions in the settings. -#}
+    {%- set checked = settings() -%}
+    {%- do check_patterns(checked.rulesets, 'resequencer__subscriptions' if has_subscriptions() else 'resequencer__rulesets') -%}
+    {%- do check_subscriptions(subscription_definitions() or []) -%}
+    {%- do warn_of_missing_deliveries(subscription_definitions() or []) -%}
+    {%- do _check_message_expressions(_message_expressions(checked)) -%}
+    {%- do _check_advice_settings(checked) if checked.advice and checked.python_models -%}
+{%- endmacro %}
+
+{% macro _check_lake(last, writes) -%}
+    {#- Checks that the settings fit what earlier runs have stored. `last` is the ledger's previous_batch. -#}
+    {%- set ledger, routed_to = model_relation('resequencer__ledger'), (last or {}).get('routed_to') -%}
+    {#- With as_of: newest, the clock is computed after the ingest. -#}
+    {%- do run_clock(last) if settings().as_of != 'newest' -%}
+    {%- do check_rebuilt_together(model_relation('resequencer__messagebox'), routed_to) if has_subscriptions() and not flags.FULL_REFRESH -%}
+    {%- if last is not none -%}
+        {%- do check_position_kind(ledger, last) -%}
+        {%- do check_no_table_lost(ledger, last) -%}
+    {%- endif -%}
+    {%- if has_subscriptions() and writes -%}
+        {%- set routed = newest_messagebox_batch() -%}
+        {%- do check_ordered_subscriptions(routed, routed_to) -%}
+        {%- do check_messagebox(routed, flags.FULL_REFRESH) -%}
+    {%- endif -%}
+    {%- if last is not none and not flags.FULL_REFRESH -%}
+        {%- do check_ledger_columns(ledger, last) -%}
+        {%- do check_order_groups(ledger, last) -%}
+    {%- elif last is not none -%}
+        {%- do check_history_is_complete(ledger) -%}
+    {%- endif -%}
+    {%- if not writes and is_format_1(last) -%}
+        {%- do setting_error(ledger | string, 'is stored in format 1', 'call dbt run once, which migrates it') -%}
     {%- endif -%}
 {%- endmacro %}
 

@@ -215,8 +215,8 @@ joined as (
 
 )
 
-{% set columns = {} -%}
-{%- for name in row_fields().ledger -%}{%- do columns.update({name: name}) -%}{%- endfor -%}
+{% set stored, columns = fields_of_struct_type(last.columns), {} -%}
+{%- for name in row_fields().ledger if quoted_name(name) in stored -%}{%- do columns.update({name: name}) -%}{%- endfor -%}
 {%- for name, time_key in {'key_value': 'first_time_key', 'last_key_value': 'last_time_key'}.items() -%}
     {%- set value = row_of('key_value', first=row_of('key_part', decimal=time_key)) -%}
     {%- do columns.update({name: 'if(has_time_keys and ' ~ time_key ~ ' is not null, ' ~ value ~ ', ' ~ name ~ ')'}) -%}
@@ -231,10 +231,12 @@ select
         waits_until='turn_at',
         is_ready="case when disposition in ('pending', 'fill') then coalesce(has_turn, false) end",
         ready_at='case when has_turn then greatest(came_at, ' ~ moment_of_timer('unix_micros(turn_at)') ~ ') end',
-        head='case when head is not null then ' ~ _state_from_format_1(ingest_of) ~ ' end',
+        head='case when head is not null then ' ~ _state_from_format_1(stored['`head`'], ingest_of) ~ ' end',
         attempt='case when attempt is not null then '
-            ~ _row_like('attempt', 'attempt', fact="if(is_replaced, 'attempt', attempt.fact)", course='course') ~ ' end',
-        batch='case when batch is not null then ' ~ _row_like('batch', 'batch', arrivals_version='null') ~ ' end',
+            ~ _row_like(
+                'attempt', 'attempt', stored['`attempt`'], fact="if(is_replaced, 'attempt', attempt.fact)", course='course'
+            ) ~ ' end',
+        batch='case when batch is not null then ' ~ _row_like('batch', 'batch', stored['`batch`'], arrivals_version='null') ~ ' end',
     ), batch_group='batch_group') }}
 from joined
 union all
@@ -245,14 +247,14 @@ select
         'intake': 'intake',
         'place': 'place',
         'is_stand_in': 'false',
-        'attempt': _row_like('attempt', 'stop', fact="'course'", course='course'),
+        'attempt': _row_like('attempt', 'stop', stored['`attempt`'], fact="'course'", course='course'),
         'batch_id': last.number ~ 'L', 'disposition': "'course'",
     }) }}
 from courses
 where not is_open
 {%- endmacro %}
 
-{% macro _state_from_format_1(ingest_of) -%}
+{% macro _state_from_format_1(stored_type, ingest_of) -%}
     {#-
         The state of a sequence (row sequence_state) as SQL over a row of ledger_from_format_1. Fields of modes that format 1 lacked are
         null. `ingest_of` is SQL for the ingest of an intake position, with {} for the position.
@@ -282,7 +284,7 @@ where not is_open
     ] -%}
         {%- do fields.update({name: 'null'}) -%}
     {%- endfor -%}
-    {%- do return(_row_like('sequence_state', 'head', **fields)) -%}
+    {%- do return(_row_like('sequence_state', 'head', stored_type, **fields)) -%}
 {%- endmacro %}
 
 {% macro _action_moment(us, intake, place) -%}
@@ -302,9 +304,9 @@ where not is_open
     end
 {%- endmacro %}
 
-{% macro _row_like(row, old) -%}
-    {#- A row of a type (row_fields) as SQL, with the fields of the struct `old`. Fields given by name take their place. -#}
-    {%- set values = {} -%}
-    {%- for field in row_fields()[row] -%}{%- do values.update({field: kwargs.get(field, old ~ '.' ~ field)}) -%}{%- endfor -%}
-    {%- do return(row_of(row, **values)) -%}
+{% macro _row_like(row, old, stored_type) -%}
+    {#- A row of a type (row_fields) as SQL, with the fields that the struct `old` has. Fields given by name take their place. -#}
+    {%- set stored, values = fields_of_struct_type(stored_type), {} -%}
+    {%- for field in row_fields()[row] if quoted_name(field) in stored -%}{%- do values.update({field: old ~ '.' ~ field}) -%}{%- endfor -%}
+    {{- row_of(row, values, **kwargs) -}}
 {%- endmacro %}

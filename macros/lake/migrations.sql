@@ -1,6 +1,6 @@
 {% macro migrate_lake(unnumbered, last) -%}
     {#-
-        Brings the tables without a format number to today's format, and adds the columns that older arrivals lack.
+        Brings the tables without a format number to today's format, and adds the columns that the tables lack.
         Each step is one Delta commit, and the number comes last or in the same commit.
         So a run that is killed leaves each table whole, and the next run does the remaining steps.
     -#}
@@ -26,6 +26,7 @@
         }.items() | rejectattr('0', 'in', stored) | map('join', ' ') | join(', ') -%}
         {%- do run_query('alter table ' ~ arrivals ~ ' add columns (' ~ lacking ~ ')') if lacking -%}
     {%- endif -%}
+    {%- do add_new_columns(last) -%}
 {%- endmacro %}
 
 {% macro stored_format() -%}
@@ -58,39 +59,6 @@
 {% macro is_format_1(last) -%}
     {#- Whether the ledger is in format 1. That format has no number, but it alone has the column has_turn and lacks ingest. -#}
     {%- do return(last is not none and ',has_turn:' in last.columns and ',ingest:' not in last.columns) -%}
-{%- endmacro %}
-
-{% macro check_ledger_columns(ledger, last) -%}
-    {#- Stops the run if the ledger's columns match no release. Either the table or the project's list of columns has been changed. -#}
-    {%- set columns = [] -%}
-    {%- for name, type in row_fields().ledger.items() if name != 'passthrough' -%}
-        {%- do columns.append(name ~ ':' ~ type.replace(': ', ':').replace(', ', ',').replace('`', '')) -%}
-    {%- endfor -%}
-    {%- set stored = last.columns.replace('`', '').replace(',passthrough:map<string,string>', '') -%}
-    {%- if not is_format_1(last) and stored != 'struct<' ~ columns | join(',') ~ '>' -%}
-        {%- do setting_error(
-            ledger | string, 'has different columns from those that this project writes, and its format cannot be migrated',
-            'run once with --full-refresh to rebuild the ledger from the arrivals, or go back to the code that wrote it'
-        ) -%}
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro add_passthrough_column(ledger, last) -%}
-    {#-
-        Adds the column passthrough to the ledger on first use, and notes for ledger_has_passthrough whether it was stored. `last` has the
-        ledger's columns, so a usual run needs no query. The new column is one commit, which rewrites no file.
-    -#}
-    {%- if ledger is not none -%}
-        {%- set is_stored = ',passthrough:' in last.columns if last and not is_format_1(last) else _has_passthrough_column(ledger) -%}
-        {%- if passthrough_columns() and not is_stored -%}
-            {%- do run_query('alter table ' ~ ledger ~ ' add columns (passthrough map<string,string>)') -%}
-        {%- endif -%}
-        {%- do run_cache().update(stores_passthrough=is_stored and not flags.FULL_REFRESH) -%}
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro _has_passthrough_column(ledger) -%}
-    {%- do return('passthrough' in run_query('show columns in ' ~ ledger).columns[0].values()) -%}
 {%- endmacro %}
 
 {% macro _replace_ledger(ledger, query) -%}

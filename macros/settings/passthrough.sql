@@ -76,7 +76,7 @@
 {%- endmacro %}
 
 {% macro ledger_has_passthrough() -%}
-    {#- The ledger keeps the column after the setting is removed. add_passthrough_column notes that at the start of a run. -#}
+    {#- The ledger keeps the column after the setting is removed. add_new_columns notes that at the start of a run. -#}
     {%- if not execute or model.resource_type == 'unit_test' -%}{%- do return(false) -%}{%- endif -%}
     {%- do return(true if var('resequencer__passthrough_columns', none) else run_cache().get('stores_passthrough', false)) -%}
 {%- endmacro %}

@@ -137,7 +137,7 @@ class Project:
         try:
             SparkSession.active()
         except PySparkRuntimeError:
-            assert Project(self.schema, self.landing).invoke("run-operation", "validate_settings").success
+            assert Project(self.schema, self.landing).invoke("run-operation", "start_run").success
 
     def _manifest_file(self, settings: dict[str, Any]) -> Path:
         shape = of_the_graph(settings)
@@ -253,7 +253,7 @@ class Project:
             adapter.connection_named("hook"),
             pytest.raises(CompilationError) as raised,
         ):
-            adapter.execute_macro("validate_settings", self.manifest, "resequencer", as_in_a_run)
+            adapter.execute_macro("start_run", self.manifest, "resequencer", as_in_a_run)
         return str(raised.value)
 
     def compiled(self, texts: Iterable[str]) -> list[str]:

@@ -434,7 +434,7 @@ def test_what_spark_alone_can_tell(project: Project) -> None:
     with patch("dbt.context.exceptions_jinja.warn_or_error") as warned:
         right = project.invoke(
             "run-operation",
-            "validate_settings",
+            "start_run",
             subscriptions=RIGHT + waiting,
             pipelines=pipelines,
             publisher=publisher,

@@ -26,7 +26,7 @@ WRONG_IN_A_RUN: dict[str, tuple[dict[str, Any], list[str]]] = {
     ),
 }
 
-# Refused by the start hook, validate_settings. Most of them need Spark.
+# Refused by the start hook, start_run. Most of them need Spark.
 WRONG: list[tuple[dict[str, Any], list[str]]] = [
     (
         {"landing": {"format": "json", "path": "seeds/landing", "schema": "a bigin"}},
@@ -571,7 +571,7 @@ def test_wrong_settings(call_macro, project: Project, wrong: dict[str, Any], tol
         FACTORY.lookup_adapter("sparksession").connection_named("hook"),
         pytest.raises(CompilationError) as raised,
     ):
-        call_macro("validate_settings", variables)
+        call_macro("start_run", variables)
     for words in [*told, "Fix: "]:
         assert words in str(raised.value)
 
