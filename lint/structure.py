@@ -281,8 +281,8 @@ class Project:
         problems = []
         for macro in (self.macros | self.generic_tests).values():
             where = f"{macro.folder}/{macro.name}"
-            is_private = macro.name not in self.said_of_macros
-            name = macro.name.removeprefix("test_")
+            is_private = macro.name.removeprefix("default__") not in self.said_of_macros
+            name = macro.name.removeprefix("test_").removeprefix("default__")
             if is_private and macro.name in names:
                 problems.append(f"{where} has no YAML, but a page calls it")
             if not is_private and (name.startswith("_") or not re.search(rf"\b{name}\b", text)):

@@ -1,4 +1,14 @@
-{% macro parse_parts(text) -%}
+{% macro with_parts(records) -%}
+    {#- A query of decoded records with their parsed parts (given_parts), and the problem with those parts (parts_problem). -#}
+    {%- if not has_subscriptions() -%}
+        select *, cast(null as string) as parts_problem from {{ records }}
+    {%- else -%}
+        select *, {{ _invalid_parts_detail('parts_text', 'given_parts') }} as parts_problem
+        from (select *, {{ _parse_parts('parts_text') }} as given_parts from {{ with_numbered_copies(records) }}) as parted
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _parse_parts(text) -%}
     {#-
         SQL that parses the JSON of a message's parts into structs of strings. Null unless it is a list of objects. The text is wrapped in
         brackets with an empty second list, because Spark ignores text after a list. Numbers are kept as they were sent.
@@ -35,7 +45,7 @@
     end
 {%- endmacro %}
 
-{% macro invalid_parts_detail(text, parts) -%}
+{% macro _invalid_parts_detail(text, parts) -%}
     {#- SQL for the problem with a message's parts, over their text and their parsed value. Null if they are valid. -#}
     {%- set is_no_flag = '_part -> _part.is_body is not null and try_cast(_part.is_body as boolean) is null' -%}
     case

@@ -66,7 +66,7 @@ final as (
 
         -- The deadline: until then a message waits for lower numbers. Without a bake time it is null.
         arrival_moment,
-        case when kind = 'message' then {{ waiting_since_us() }} + bake_us end as deadline_us,
+        case when kind = 'message' then {{ message_deadline(waiting_since_us(), 'bake_us') }} end as deadline_us,
 
         -- The last number of a state, and the bounds of a range.
         case

@@ -224,7 +224,7 @@ _SPANS = {
     """,
 }
 
-# The start and end times of runs, as far back as the Delta history goes. `set_commit_metadata` writes the start.
+# The start and end times of runs, as far back as the Delta history goes (macro `set_commit_metadata`).
 _COMMITS = "describe history {relation}"
 
 # The table whose last commit is the time of the advice.
@@ -396,8 +396,8 @@ def with_times(runs: pd.DataFrame, commits: pd.DataFrame) -> pd.DataFrame:
 
     Args:
         runs: `number` of the batch, and more columns.
-        commits: `ended_us` (microseconds since 1970) and `stamp` from the macro `set_commit_metadata`. Commits with
-            a null or differently formed stamp belong to no batch.
+        commits: `ended_us` (microseconds since 1970) and `stamp` from the macro `set_commit_metadata`.
+            Commits with a null or differently formed stamp belong to no batch.
 
     Returns:
         The rows in order of number, with `ended_at` and `seconds`, from the beginning of the run to
