@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -38,6 +39,9 @@ def other(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
         ROOT / "integration_tests", root, ignore=shutil.ignore_patterns("target", "logs", "dbt_packages")
     )
     shutil.copy(ROOT / "profiles.yml", root)
+    overrides = re.findall(r"```jinja\n(.*?)```", (ROOT / "docs/customizing.md").read_text(), re.DOTALL)
+    (root / "macros").mkdir()
+    (root / "macros/overrides.sql").write_text("".join(overrides))
     packages = {"packages": [{"git": f"file://{repository}", "revision": revision}]}
     (root / "packages.yml").write_text(yaml.safe_dump(packages))
     installed = run_dbt(root, "deps")
@@ -92,10 +96,23 @@ def test_an_incremental_model_takes_what_is_new_and_notices_a_rebuild(other: Pro
     assert listed.success
     assert not listed.result
 
-    other.land("part-2.json", [record(3, "shipped", "2026-01-01T01:00:01Z")])
+    # The project has the overrides of docs/customizing.md. Without them, order-3 would have one failure and one held message.
+    overridden = {"sequence_id": "order-3", "sequence_number": 2, "body": "a b"}
+    other.land("part-2.json", [
+        record(3, "shipped", "2026-01-01T01:00:01Z"),
+        {**overridden, "arrived_at": "01.01.2026 01:57"},
+        {**overridden, "arrived_at": "2026-01-01T01:58:00Z", "body": " a\tb", "message_id": "copy"},
+        {**overridden, "arrived_at": "2026-01-01T01:59:00Z", "sequence_number": 3, "message_type": "urgent"},
+    ])  # fmt: skip
     other.run("--select", "+order_events", as_of="2026-01-01T02:00:00Z")
     expected = ["order-1/1 created", "order-1/2 paid", "order-1/3 shipped", "order-2/1 created"]
+    expected += ["order-3/2 a b", "order-3/3 a b"]
     assert events(other) == expected
+    verdicts = other.query(
+        "select message_id, coalesce(reason, disposition) from {s}.resequencer__ledger"
+        " where sequence_id = 'order-3' and message_id is not null"
+    )
+    assert dict(verdicts) == {"order-3-2": "released", "order-3-3": "released", "copy": "duplicate"}
     tested = other.invoke("test", "--select", "order_events", as_of="2026-01-01T02:00:00Z")
     assert tested.success, failure_text(tested)
 

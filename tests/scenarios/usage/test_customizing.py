@@ -47,6 +47,8 @@ class Seen:
     late: Any  # the row that the page's query shows
     with_setting: dict[str, dict[str, Row]]  # by outlet and message id
     after_removal: dict[str, Row]  # the released messages, through the view of the run before
+    conflict_counts: list[int | None]  # after each run
+    without_counter: str  # the error once the counter is removed from the project
 
 
 def by_id(project: Project, outlet: str) -> dict[str, Row]:
@@ -55,16 +57,15 @@ def by_id(project: Project, outlet: str) -> dict[str, Row]:
 
 @pytest.fixture(scope="module")
 def history(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Seen:
-    """The first run is plain. The second has the setting and the edit. The third has no setting again."""
+    """The first run is plain. The second has the setting and the counter. The third has no setting again."""
     project = Project.in_folder(tmp_path_factory.mktemp("customizing"), variables={"rulesets": RULESETS})
     columns = yaml.safe_load(block("Add a typed column", "yaml"))[SETTING]
     arrivals = {1: "00:00", 3: "00:01", 2: "01:40", 5: "01:50"}
     project.land("a.json", [message(f"m{number}", number, at) for number, at in arrivals.items()])
     project.run("--select", "+resequencer__ledger", as_of="2026-03-01T12:02:00Z")
 
-    (path,) = files("Ignore white space")
-    old, new = (line[1:] for line in block("Ignore white space", "diff").splitlines())
-    project.edits = [Edit(path, old, new)]
+    changes = re.findall(r"--- (.+)\n-(.+)\n\+(.+)", block("Add a counter", "diff"))
+    project.edits = [Edit(path, f"\n{old}", f"\n{new}") for path, old, new in changes]
     records = [
         message("spaced", 5, "02:01", body=" a\n\tb"),
         message("changed", 5, "02:02", body="a c"),
@@ -84,7 +85,12 @@ def history(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Seen:
     shown = project.invoke("show", "--inline", block("Find why", "sql"), batch=1)
     assert shown.success, failure_text(shown)
     (late,) = shown.result.results[0].agate_table.rows
-    return Seen(late, with_setting, by_id(project, "released"))
+    counts = project.query(
+        "select head.conflict_count from {s}.resequencer__ledger where disposition = 'head' order by batch_id"
+    )
+    project.edits = []
+    refusal = project.start_error(as_of="2026-03-01T12:03:00Z")
+    return Seen(late, with_setting, by_id(project, "released"), [row[0] for row in counts], refusal)
 
 
 def test_the_files_that_explain_a_late_message_exist() -> None:
@@ -115,10 +121,13 @@ def test_removing_the_setting_loses_no_value(history: Seen) -> None:
     assert history.after_removal["m7"][-3:] == (None, None, None)
 
 
-def test_one_edit_ignores_white_space(history: Seen) -> None:
-    bypass = history.with_setting["bypass"]
-    assert (bypass["spaced"].reason, bypass["spaced"].body) == ("duplicate", " a\n\tb")
-    assert bypass["changed"].reason == "conflicting_duplicate"
+def test_a_new_state_field_is_added_to_the_lake_and_carried(history: Seen) -> None:
+    assert history.with_setting["bypass"]["spaced"].reason == "conflicting_duplicate"
+    assert history.conflict_counts == [None, 2, 2]
+
+
+def test_a_removed_state_field_stops_the_run(history: Seen) -> None:
+    assert "another type: head.conflict_count" in history.without_counter
 
 
 @pytest.mark.parametrize(
