@@ -153,14 +153,14 @@
 {%- endmacro %}
 
 {% macro json_options() -%}
-    {#- The options for Spark's JSON functions, as a SQL map. -#}
+    {#- The options for Spark's JSON functions, as a SQL map. They need no secret, and dbt would log it. -#}
     {%- set landing = settings().landing -%}
     {%- set options = ["'mode', 'PERMISSIVE'"] -%}
     {%- if landing.format == 'csv' or 'timezone' not in (landing.options | map('lower') | list) -%}
         {%- do options.append("'timeZone', 'UTC'") -%}
     {%- endif -%}
     {%- for option in landing.options
-        if landing.format == 'json'
+        if landing.format == 'json' and not has_secret_name([option])
         and option | lower not in ['mode', 'recursivefilelookup', 'pathglobfilter', 'linesep', 'encoding', 'charset'] -%}
         {%- do options.append(sql_text(option) ~ ', ' ~ sql_text(landing.options[option])) -%}
     {%- endfor -%}
@@ -175,7 +175,8 @@
     {%- set options = dict({'timezone': 'UTC', 'escape': escape} if escape else {'timezone': 'UTC'}, **lowercase_options(landing)) -%}
     {%- do options.update({'mode': 'PERMISSIVE', 'columnnameofcorruptrecord': corrupt}) -%}
     {%- set pairs = [] -%}
-    {%- for name, value in options.items() if name not in ['header', 'recursivefilelookup', 'pathglobfilter', 'encoding', 'charset'] -%}
+    {%- for name, value in options.items() if not has_secret_name([name])
+        and name not in ['header', 'recursivefilelookup', 'pathglobfilter', 'encoding', 'charset'] -%}
         {%- do pairs.append(sql_text(name) ~ ', ' ~ sql_text(value)) -%}
     {%- endfor -%}
     {%- do return('map(' ~ pairs | join(', ') ~ ')') -%}

@@ -104,7 +104,7 @@ def test_only_a_local_spark_is_bound_to_loopback(start, master, is_private):
 
 
 @pytest.mark.parametrize(
-    "rest", ["/;token=hush", ";token=hush", "/;token=hush==", "/;token=a@hush;user_id=b"]
+    "rest", ["/;token=hush", "/token=hush", ";token=hush", "/;token=hush==", "/;token=a@hush;user_id=b"]
 )
 def test_an_error_about_a_server_hides_its_token(rest):
     with pytest.raises(DbtRuntimeError, match="Spark Connect") as raised:

@@ -71,8 +71,9 @@ def lake_in_use() -> DbtRuntimeError:
 
 
 def _address(remote: str) -> str:
-    """A Spark Connect URL without its login and its parameters, which may hold a token."""
-    return re.sub(r"(?s)/?[?#].*", "", re.sub(r"(?s)(?<=//)[^;]*@|/?;.*", "", remote))
+    """The host and port of a Spark Connect URL. Any other part may hold a token."""
+    found = re.match(r"sc://(?:[^/;@]*@)?([\w.-]+|\[[\w:]+\])(:[0-9]+)?(?=[/;?#]|$)", remote)
+    return f"sc://{found[1]}{found[2] or ''}" if found else "spark.remote"
 
 
 def invalid_remote() -> DbtRuntimeError:
