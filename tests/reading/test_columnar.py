@@ -78,3 +78,12 @@ def test_nanoseconds_are_read_beside_every_type_that_spark_has(column, value):
     pq.write_table(pa.table({"at": pa.array([1], pa.timestamp("ns")), "other": column}), out)
     plan = survey(file := file_of(out.getvalue()), settings_of("parquet"))
     assert (plan.schema and next(parquet_rows(file, plan.schema))[0]["other"].as_py()) == value
+
+
+def test_a_page_with_a_wrong_checksum_gives_no_rows():
+    out = BytesIO()
+    table = pa.table({"at": pa.array([1], pa.timestamp("ns")), "body": ["pay 758790"]})
+    pq.write_table(table, out, write_page_checksum=True, compression="none", write_statistics=False)
+    schema = survey(file_of(out.getvalue()), settings_of("parquet")).schema
+    with pytest.raises(OSError, match="checksum"):
+        list(parquet_rows(file_of(out.getvalue().replace(b"758790", b"759790")), schema))

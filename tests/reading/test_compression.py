@@ -50,3 +50,11 @@ def test_a_framed_snappy_file_is_a_failure():
 def test_zeros_in_place_of_the_end_invent_no_record():
     packed = GZIP(TEXT)
     assert not any(read(packed[:cut].ljust(len(packed), b"\0"))[0] for cut in range(100, len(packed) - 8, 20))
+
+
+@pytest.mark.parametrize("end", [b"\n", b"\r\n"])
+def test_a_line_end_after_a_damaged_member_does_not_make_it_truncated(end):
+    member = GZIP(TEXT)
+    for at in range(10, len(member) - 8):
+        texts, _ = read(member[:at] + bytes([member[at] ^ 1]) + member[at + 1 :] + end)
+        assert texts in ([], LINES)

@@ -60,7 +60,12 @@ def _has_trailer(chunks: Iterable[bytes], size: int) -> bool:
     """Whether gzip data ends with about this unpacked size. Then it is damaged, and not truncated."""
     tail = b""
     for chunk in chunks:
-        tail = (tail + chunk)[-4:]
+        tail = (tail + chunk)[-6:]
+    # Some transfers append a line end.
+    return any(_states_size(tail.removesuffix(end)[-4:], size) for end in (b"", b"\n", b"\r\n"))
+
+
+def _states_size(tail: bytes, size: int) -> bool:
     stated = int.from_bytes(tail, "little")
     is_cut_in_trailer = tail[1:] == size.to_bytes(8, "little")[:3]
     # A small number is the size of a later member, or the zeros that a crash leaves. Zeros unpack to text.

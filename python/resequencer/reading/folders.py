@@ -50,7 +50,15 @@ def find_obstacles(folder: str, pattern: str) -> Obstacles:
                 roots += below if len(found.forbidden) > before else [name]
         return roots
 
-    roots = listable(_matches(folder, pattern.rstrip("/") or "*"))
+    # Hadoop also lists the folders that the first parts of a glob match.
+    pattern = pattern.rstrip("/") or "*"
+    starts = {one[: slash.start()] for one in python_globs(pattern) for slash in re.finditer("/", one)}
+    on_the_way = {name for start in starts for name in glob(f"{start}/", root_dir=folder)}  # noqa: PTH207
+    closed = tuple(
+        name for name in sorted(on_the_way) if not os.access(f"{folder}/{name[:-1]}", os.R_OK | os.X_OK)
+    )
+    matches = [name for name in _matches(folder, pattern) if not name.startswith(closed)]
+    roots = listable([*(name[:-1] for name in closed), *matches])
     if found.forbidden:
         # Hadoop expands braces that hold a slash in a step of their own, which removes one level of escapes.
         depth = 3 if any("/" in root for root in roots) else 1

@@ -20,6 +20,8 @@ from pyspark.sql import SparkSession
 from tests.support.following import looked
 from tests.support.project import ROOT, Project
 
+from resequencer.reading.folders import find_obstacles
+
 
 def put(folder: Path, *names: str) -> None:
     """Files of one record each, whose message id is the file's name."""
@@ -244,3 +246,21 @@ def test_a_secret_option_reaches_spark_and_no_log(project, call_macro):
         literal = call_macro("option_literal", input={"setting": "a"}, name="fs.s3a.secret.key", value=secret)
     assert "hush" not in f"{literal}{logged}"
     assert SparkSession.active().sql(f"select {literal}").collect() == [(secret,)]
+
+
+def test_a_secret_option_is_not_in_the_sql_that_parses_records(call_macro):
+    landing = {"format": "json", "path": "in", "options": {"fs.s3a.secret.key": "hush", "locale": "de"}}
+    for sql in (
+        call_macro("json_options", {"resequencer__landing": landing}),
+        call_macro("csv_options", landing=landing),
+    ):
+        assert "'locale', 'de'" in sql
+        assert "hush" not in sql
+
+
+def test_a_glob_avoids_a_forbidden_folder_on_its_way(tmp_path, monkeypatch):
+    put(tmp_path, "a/1.json", "a/1.txt", "lost+found/2.json")
+    monkeypatch.setattr(os, "access", lambda path, mode: not str(path).endswith("lost+found"))
+    found = find_obstacles(str(tmp_path), "*/*.json")
+    assert found.forbidden == [f"file:{tmp_path}/lost+found"]
+    assert found.detour == f"file:{tmp_path}/{{a/1.json}}"
