@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
+from urllib.parse import unquote, urlsplit
 
 from resequencer.processing.errors import ProcessorError
 
@@ -37,7 +38,29 @@ def lake_of_profile(project: Path, profiles: Path | None, target: str | None) ->
 
     credentials = credentials_of_profile(project, profiles, target)
     with dbt_errors(credentials.server_side_parameters.get("spark.remote")):
-        return Lake(spark_session(credentials.server_side_parameters), credentials.schema)
+        lake = Lake(spark_session(credentials.server_side_parameters), credentials.schema)
+        if "spark.remote" in credentials.server_side_parameters:
+            check_location(lake)
+        return lake
+
+
+def check_location(lake: Lake) -> None:
+    """Refuses a copied lake whose catalog still names the original, as the macro check_lake_location does.
+
+    Raises:
+        ProcessorError: the warehouse has a ledger of its own, but the catalog names another folder.
+    """
+    warehouse = lake.spark.conf.get("spark.sql.warehouse.dir", None) or ""
+    if not warehouse.startswith("file:") or not lake.spark.catalog.databaseExists(lake.schema):
+        return
+    own = Path(warehouse.removeprefix("file:").replace("///", "/")) / f"{lake.schema.lower()}.db"
+    listed = urlsplit(lake.spark.catalog.getDatabase(lake.schema).locationUri)
+    is_elsewhere = listed.scheme == "file" and own not in (Path(listed.path), Path(unquote(listed.path)))
+    if is_elsewhere and (own / "resequencer__ledger").is_dir():
+        raise ProcessorError(
+            f"The lake has been copied or moved to {own}, but its catalog still names {listed.path}.\n"
+            "Stop its server, and call resequencer status --target embedded once."
+        )
 
 
 def load_credentials(

@@ -14,6 +14,8 @@ from tests.support.project import Project
 from tests.support.records import message
 
 from dbt.adapters.sparksession import connections
+from resequencer.lake import Lake, check_location
+from resequencer.processing.errors import ProcessorError
 
 OUTLETS = ("--select", *(f"+resequencer__{name}" for name in ("released", "bypass", "failure", "nohit", "pending")))  # fmt: skip
 ARRIVALS = ("--select", "resequencer__arrivals")
@@ -91,8 +93,12 @@ def test_a_catalog_that_still_names_the_original_of_a_copy_stops_the_run(project
     project.query(
         f"create table {{s}}.resequencer__ledger using delta location '{tables}/resequencer__ledger'"
     )
+    of_a_processor = Lake(SparkSession.active(), project.schema)
+    check_location(of_a_processor)
     shutil.copytree(tables, lake / "warehouse" / tables.name)
     assert "has been copied or moved" in refusal(project, tables)
+    with pytest.raises(ProcessorError, match="has been copied or moved"):
+        check_location(of_a_processor)
 
 
 def test_a_newer_format_is_refused(project, tables):
