@@ -269,7 +269,6 @@ def test_every_ruleset_has_its_rows(project: Project) -> None:
     assert tested.success, tested.exception
 
 
-@pytest.mark.long(part="histories")
 def test_a_stretch_goes_on_from_where_it_begins_and_is_told_as_at_its_end(project: Project) -> None:
     """2 is passed over before the stretch, 5 within it; 8 waits for 7 beyond its end."""
     landed = [(1, 0), (3, 1), (2, 60), (4, 61), (6, 62), (5, 90), (8, 92)]

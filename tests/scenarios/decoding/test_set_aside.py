@@ -192,7 +192,6 @@ def test_rows_of_a_table_that_share_their_cursor(project: Project) -> None:
     assert project.query("select * from {s}.resequencer__missed_rows") == []
 
 
-@pytest.mark.long(part="inputs")
 def test_too_many_end_the_run_and_the_next_goes_on_behind_them(project: Project) -> None:
     project.variables |= {"columns": PADDED, "max_undecodable": 1}
     bad = [message(f"bad-{n}", "other", n, width=TOO_WIDE) for n in range(3)]

@@ -355,6 +355,15 @@ def test_rows_of_a_table_that_are_alike_are_one_message(delivered: Project) -> N
     delivered.test(rulesets=rulesets, as_of=moment(9))
 
 
+def test_on_failure_fail_stops_the_run(project: Project) -> None:
+    project.add_inputs("deliveries")
+    project.land("1.json", [message("a", 1, 1)])
+    project.report("deliveries", "1.json", [outcome("a-1", "failed", 6, "no route")])
+    rulesets = [{"name": "strict", "on_failure": "fail"}]
+    told = project.refusal("--select", "+resequencer__ledger", rulesets=rulesets, as_of=moment(10))
+    assert "The delivery of message a-1 of ruleset strict has failed: no route" in told
+
+
 @pytest.mark.long(part="histories")
 def test_a_failure_may_stop_the_run(delivered: Project) -> None:
     """The lake has one ruleset, so an action need not name it. A consumer also reports a request for a missing message."""
