@@ -22,7 +22,7 @@
         ('step', 'other key_type', 'but only key_type sequence has steps'),
         ('on_gap', 'other key_type', 'but only key_type sequence has gaps'),
         ('hold', 'other key_type', 'but only key_type sequence can tell when a sequence is complete'),
-        ('wrap_at', ['other key_type', 'order: descending', 'a step'], 'but only a sequence that counts up by 1 can wrap'),
+        ('wrap_at', ['other key_type', 'order: descending', 'step other than 1'], 'but only a sequence that counts up by 1 can wrap'),
         ('wrap_to', 'no wrap_at', none),
 
         ('on_gap: wait', 'bake_time', 'which ends the wait for a missing number'),
@@ -60,7 +60,7 @@
         ('previous', 'span_to', 'which already determines the previous message'),
         (linked, ['other key_type', 'session_timeout'], 'but only key_type sequence without session_timeout has consecutive numbers'),
         (linked + compared, 'a key of two parts', none),
-        (linked, 'a step', 'so a linked number might not be a multiple of the step'),
+        (linked, 'step other than 1', 'so a linked number might not be a multiple of the step'),
         ('span_to', 'order: descending', 'but a span always counts up'),
         ('previous', 'wrap_at', 'so the number of wraps within a gap would be unknown'),
         (linked, 'on_gap: stand_in', 'but the number of missing messages in a gap is unknown'),
@@ -129,7 +129,7 @@
     {%- endfor -%}
     {%- for trait, applies in {
         'a key of two parts': is_composite,
-        'a step': entry.get('step', 1) != 1,
+        'step other than 1': entry.get('step', 1) != 1,
         'order: descending': 'descending' in entry.get('order') | string,
         'restart.repeat': entry.get('restart') is mapping and entry.restart.get('repeat') | string | lower == 'true',
         'on_gap: stand_in and expire_after': 'on_gap: stand_in' in traits and 'expire_after' in traits,

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -52,8 +53,8 @@ STRINGS = {
 
 def _evaluate(project: Path, macro: str) -> Any:
     """Return the result of a settings macro that has no arguments and one `return`."""
-    texts = (file.read_text(encoding="utf-8") for file in (project / TABLE).parent.glob("*.sql"))
-    source = next(text for text in texts if f"macro {macro}(" in text)
+    texts = "".join(file.read_text(encoding="utf-8") for file in (project / TABLE).parent.glob("*.sql"))
+    (source,) = re.findall(rf"{{% macro {macro}\(.*?endmacro %}}", texts, re.DOTALL)
     template = Environment(extensions=["jinja2.ext.do"], undefined=StrictUndefined).from_string(source)
     results: list[Any] = []
     # With subscriptions, canonical_columns lists every column.

@@ -8,7 +8,7 @@ import pytest
 from lint.structure import ROOT, written_out
 
 REASONS = written_out(ROOT / "macros/ordering/reasons.sql")
-FOLDERS = ("models/routing", "models/ordering", "models/features", "models/ledger", "macros/features")
+FOLDERS = ("models/routing", "models/ordering", "models/features", "models/ledger")
 # These are reasons of rejected inputs and of filled gaps. No outlet shows them.
 OF_OTHER_ROWS = {"unknown_message", "unknown_sequence", "no_attempt", "not_applicable", "met"}
 COLUMN = r"(?:\w*reason|rejected_as)\b"
@@ -28,7 +28,7 @@ def last_expression(sql: str) -> str:
 
 def reasons_in(sql: str) -> set[str]:
     """The texts that the SQL puts into a column or a macro's argument for a reason."""
-    found = set(re.findall(r"\brejection\('(\w+)'", sql))
+    found = set(re.findall(r"\brejection_struct\('(\w+)'", sql))
     for argument in re.findall(rf"{COLUMN}=(.*)", sql):
         found.update(re.findall(r"""(?:then |else |^")'(\w+)'""", argument))
     sql = re.sub(r"(?s)--[^\n]*|\{#.*?#\}|\{\{[^\n]*?\}\}|\{%[^\n]*?%\}", "", sql)

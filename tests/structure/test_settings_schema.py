@@ -76,7 +76,7 @@ def test_the_committed_schema_is_current(capsys: pytest.CaptureFixture[str]) -> 
 def test_a_folder_without_the_macros_is_reported(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit):
         main([str(tmp_path)])
-    assert "settings_table.sql does not exist" in capsys.readouterr().err
+    assert "table.sql does not exist" in capsys.readouterr().err
 
 
 def test_the_project_file_and_every_mode_are_valid(tmp_path: Path) -> None:

@@ -46,7 +46,7 @@ def given_by(example: dict[str, Any]) -> dict[str, str]:
     batch, previous = json.dumps(example["batch"]), example.get("this", NO_LEDGER)
     return {
         "models/routing/int_resequencer__routed.sql": ROUTED.format(routed=example["routed"]),
-        "macros/batch/current_batch.sql": BATCH.format(batch=batch),
+        "macros/batch/given_batch.sql": BATCH.format(batch=batch),
         "macros/batch/previous_ledger.sql": PREVIOUS.format(previous=previous),
     }
 
@@ -60,6 +60,8 @@ def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
     root = copy_of_project(tmp_path_factory.mktemp("examples"))
     for tests in (root / "models/routing").glob("int_resequencer__routed*.yml"):
         tests.unlink()
+    real = root / "macros/batch/current_batch.sql"
+    real.write_text(real.read_text().replace("macro current_batch(", "macro real_batch("))
     for path, text in FIRST.items():
         (root / path).write_text(text)
     (root / "macros/batch/make_ledger.sql").write_text(MAKE_LEDGER)

@@ -166,7 +166,7 @@ WRONG_RULESETS: list[tuple[list[dict[str, Any]], list[str]]] = [
             ({"properties": {"at": "##arrived_at##"}}, ["a.stand_in.properties.at", "arrived_at", "##sequence_number##"]),
         ]
     ),
-    ([{"name": "a", "on_gap": "skip"}], ["a.on_gap", "without a bake_time"]),
+    ([{"name": "a", "on_gap": "skip"}], ["a.on_gap", "without bake_time"]),
     ([{"name": "a", "key_type": ["numeral", "double"]}], ["a.key_type", "numeral"]),
     ([{"name": "a", "on_gap": "skip", "key_type": "long"}], ["a.on_gap", "only key_type sequence"]),
     ([{"name": "a", "hold": "whole_sequence", "key_type": "long"}], ["a.hold", "only key_type sequence"]),
@@ -855,7 +855,7 @@ def test_wrong_settings_of_advice(
     if macro == "policies_setting":
         arguments = {"rulesets": None} | arguments
     else:
-        arguments = {"setting": f"resequencer_{macro.removesuffix('_setting')}"} | arguments
+        arguments = {"setting": f"resequencer__{macro.removesuffix('_setting')}"} | arguments
     with pytest.raises(CompilationError) as raised:
         call_macro(macro, **arguments)
     for words in told:
