@@ -43,7 +43,7 @@
         (unique_ids_in_ledger, ['unique_ids']),
         (replace_duplicates_in_ledger, ['replace_duplicates']),
         (drops_in_ledger, ['drops']),
-        (filled_numbers_in_ledger, ['send_times']),
+        (filled_numbers_in_ledger, ['send_times', 'partial_release']),
         (stand_ins_in_ledger, ['stand_ins']),
         (restarts_in_ledger, ['restarts']),
         (deliveries_in_ledger, ['send_times']),
@@ -51,8 +51,10 @@
         (linked_messages_in_ledger, ['linked_messages']),
         (buffer_limit_in_ledger, ['buffer_limit']),
         (ranked_keys_in_ledger, ['ranked_keys']),
-    ] if model.resource_type == 'unit_test' or feature_in_use(features[0]) or feature_in_use(features[-1]) -%}
-        {%- do parts.append(part) -%}
+    ] -%}
+        {%- for feature in features if model.resource_type == 'unit_test' or feature_in_use(feature) -%}
+            {%- do parts.append(part) if loop.first -%}
+        {%- endfor -%}
     {%- endfor -%}
     {%- do return([_shared_in_ledger] + parts if parts else []) -%}
 {%- endmacro %}

@@ -1,4 +1,4 @@
-{% macro check_undecodable() -%}
+{% macro store_and_check_expression_errors() -%}
     {#-
         Fails the run if more than resequencer__max_undecodable of its records caused a Spark error, because then an expression in
         resequencer__columns is probably wrong. The batch stays committed: those records are failures, the others are processed, and the

@@ -1,6 +1,6 @@
 {% macro start_run() -%}
     {#-
-        Runs before the first model of every command (on-run-start). All checks come before anything is written.
+        Runs before the first model of every command (on-run-start). All checks come before any table is changed.
         Only the location of the lake is checked if another project builds only its own models.
     -#}
     {%- do check_lake_location() if execute -%}
@@ -97,7 +97,7 @@
         {%- do check_messagebox(routed, flags.FULL_REFRESH) -%}
     {%- endif -%}
     {%- if last is not none and not flags.FULL_REFRESH -%}
-        {%- do check_ledger_columns(ledger, last) -%}
+        {%- do check_stored_columns(last, writes) -%}
         {%- do check_order_groups(ledger, last) -%}
     {%- elif last is not none -%}
         {%- do check_history_is_complete(ledger) -%}

@@ -1,35 +1,45 @@
 {% macro add_new_columns(last) -%}
     {#-
         Adds the columns and struct fields that macros/rows lists and the ledger or the MessageBox lacks. That is one commit per table,
-        and rewrites no file. Older rows read them as null. `last` (previous_batch) has the ledger's columns, which saves a query.
+        and rewrites no file. Older rows read them as null. A table with other differences is about to be rebuilt.
     -#}
-    {%- set ledger = model_relation('resequencer__ledger') -%}
+    {%- for relation, difference in _differences(none if is_format_1(last) else last) if difference.added and not difference.changed -%}
+        {%- do run_query('alter table ' ~ relation ~ ' add columns (' ~ difference.added | join(', ') ~ ')') -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro check_stored_columns(last, writes) -%}
+    {#- Stops the run if a stored column has been removed from the project, moved, or given another type. Only a run adds a new one. -#}
+    {%- for relation, difference in (_differences(last) if not is_format_1(last) else []) -%}
+        {%- if difference.changed -%}
+            {%- do setting_error(
+                relation | string,
+                'has different columns from those in macros/rows. These were removed, moved or given another type: '
+                ~ difference.changed | join(', '),
+                'restore them there, or run once with --full-refresh to rebuild the table from the arrivals'
+            ) -%}
+        {%- elif not writes and modules.re.search('(?m)^(?!`passthrough`).', difference.added | join('\n')) -%}
+            {%- do setting_error(relation | string, 'lacks a new column of macros/rows', 'call dbt run once, which adds it') -%}
+        {%- endif -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _differences(last) -%}
+    {#- [(table, the result of _compare_types)]. `last` (previous_batch) has the ledger's columns, which saves a query. -#}
+    {%- set ledger, box = model_relation('resequencer__ledger'), model_relation('resequencer__messagebox') -%}
+    {%- set tables, found = [], [] -%}
     {%- if ledger is not none -%}
-        {%- set stored = last.columns if last and not is_format_1(last) else _stored_type(ledger) -%}
+        {%- set stored = last.columns if last else _stored_type(ledger) -%}
+        {#- The ledger keeps this column after its setting is removed. -#}
         {%- do run_cache().update(stores_passthrough=',passthrough:' in stored and not flags.FULL_REFRESH) -%}
-        {%- do _add_columns(ledger, _compare_ledger(stored)) -%}
+        {%- do tables.append((ledger, stored, row_type('ledger'))) -%}
     {%- endif -%}
-    {%- set box = model_relation('resequencer__messagebox') if has_subscriptions() else none -%}
-    {%- do _add_columns(box, _compare_types(_stored_type(box), row_type('box_messagebox'))) if box is not none -%}
-{%- endmacro %}
-
-{% macro check_ledger_columns(ledger, last) -%}
-    {#- Stops the run if a stored column of the ledger has been removed from the project, moved, or given another type. -#}
-    {%- set changed = [] if is_format_1(last) else _compare_ledger(last.columns).changed -%}
-    {%- if changed -%}
-        {%- do setting_error(
-            ledger | string,
-            'has different columns from those in macros/rows/types.sql. These were removed, moved or given another type: '
-            ~ changed | join(', '),
-            'restore them there, or run once with --full-refresh to rebuild the ledger from the arrivals'
-        ) -%}
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro _compare_ledger(stored) -%}
-    {#- The ledger keeps the column passthrough after its setting is removed. -#}
-    {%- set kept = '' if ledger_has_passthrough() else ',passthrough:map<string,string>' -%}
-    {%- do return(_compare_types(stored.replace(kept, ''), row_type('ledger'))) -%}
+    {%- do tables.append((box, _stored_type(box), row_type('box_messagebox'))) if box is not none -%}
+    {%- for relation, stored, wanted in tables if modules.re.sub('[ `]', '', wanted) != stored.replace('`', '') -%}
+        {#- Spark has several names for one type. -#}
+        {%- do found.append((relation, _compare_types(stored, cached_rows('select typeof(cast(null as ' ~ wanted ~ '))')[0][0]))) -%}
+    {%- endfor -%}
+    {%- do return(found) -%}
 {%- endmacro %}
 
 {% macro _compare_types(stored, wanted, path='') -%}
@@ -60,13 +70,6 @@
     {%- endfor -%}
     {%- for name in old if name not in new -%}{%- do found.changed.append((path ~ name).replace('`', '')) -%}{%- endfor -%}
     {%- do return(found) -%}
-{%- endmacro %}
-
-{% macro _add_columns(relation, difference) -%}
-    {#- With other differences, the table is about to be rebuilt. -#}
-    {%- if difference.added and not difference.changed -%}
-        {%- do run_query('alter table ' ~ relation ~ ' add columns (' ~ difference.added | join(', ') ~ ')') -%}
-    {%- endif -%}
 {%- endmacro %}
 
 {% macro _stored_type(relation) -%}

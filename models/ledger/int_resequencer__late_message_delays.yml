@@ -15,7 +15,7 @@ models:
       - name: place
         description: Its place within the intake. The two identify the message, except that identical rows of a source table share them.
       - name: late_by_ms
-        description: The delay in milliseconds. Null if an operator had filled the number, or if a held sequence had released nothing yet.
+        description: The delay in milliseconds. Null if a held sequence had released nothing yet. A filled number has no row.
 
 unit_tests:
   - name: int_resequencer__late_message_delays__by_how_much

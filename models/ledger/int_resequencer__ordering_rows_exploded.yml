@@ -10,9 +10,9 @@ models:
       - name: row_kind
         description: "The kind of row: message, stand_in, or a ledger disposition that is not a verdict."
       - name: back
-        description: For a stand-in, how many positions it lies below its entry. Otherwise null.
+        description: Only with its feature. For a stand-in, how many positions it lies below its entry. Otherwise null.
       - name: stood_in_number
-        description: For a stand-in, the missing number that it replaces. Otherwise null.
+        description: Only with its feature. For a stand-in, the missing number that it replaces. Otherwise null.
       - name: gap
         description: A skipped range, in rows of that kind. Null elsewhere.
       - name: is_message

@@ -50,7 +50,7 @@ models:
       - name: pending_count
         description: How many messages are held.
       - name: leaving_count
-        description: How many of them are ready.
+        description: Only with its feature. How many of them are ready.
       - name: waiting_count
         description: How many of those wait for a heartbeat only, and not for their whole sequence.
       - name: has_changed
@@ -58,7 +58,7 @@ models:
       - name: last_released_us
         description: When the first message at or above the last number is released, in microseconds since 1970. Null if none is ready.
       - name: last_claimed_us
-        description: When the last number or a higher one was claimed, in microseconds since 1970. Null if it was not.
+        description: Only with its feature. When the last number or a higher one was claimed, in microseconds since 1970. Null if it was not.
       - name: updated_us
         description: The time of the latest arrival, release, fill or drop, in microseconds since 1970. Null if there was none.
       - name: last_place
@@ -66,25 +66,25 @@ models:
       - name: gap_seen_us
         description: When the lowest gap was detected, in microseconds since 1970. Null if no message waits for a gap.
       - name: suspension
-        description: The gap that suspends the sequence, from its first position to the position that waits above it. Null if none does.
+        description: Only with its feature. The gap that suspends the sequence, from its first position to the position that waits above it. Null if none does.
       - name: newest_position
-        description: The position that arrived last in this batch. Null if none did.
+        description: Only with its feature. The position that arrived last in this batch. Null if none did.
       - name: highest_counted
-        description: The highest position that arrived or was filled in this batch. Null if no order group tracks restarts.
+        description: Only with its feature. The highest position that arrived or was filled in this batch.
       - name: compared_with
         description: >
-          The position that later numbers are compared with (restart, max_gap), from int_resequencer__restarts_folded. Null if that
+          Only with its feature. The position that later numbers are compared with (restart, max_gap), from int_resequencer__restarts_folded. Null if that
           fold had no events.
       - name: arrived_us
-        description: When the latest message arrived, in microseconds since 1970. Null if no order group tracks restarts.
+        description: Only with its feature. When the latest message arrived, in microseconds since 1970.
       - name: restarted_us
-        description: When the sender restarted, in microseconds since 1970. Null if it did not.
+        description: Only with its feature. When the sender restarted, in microseconds since 1970. Null if it did not.
       - name: kept_at
         description: The arrival moment of the latest new message that was not bypassed. Null if all were bypassed.
       - name: bypassed_at
         description: The arrival moments of the new messages that were bypassed.
       - name: ended_us
-        description: When the sequence was ended early, for example by an operator, in microseconds since 1970. Null if it was not.
+        description: Only with its feature. When the sequence was ended early, for example by an operator, in microseconds since 1970. Null if it was not.
       - name: skipped
         description: The skipped ranges from earlier batches.
       - name: came_after_all
@@ -92,7 +92,7 @@ models:
       - name: gaps_below
         description: The numbers missing below each of its new numbers.
       - name: filled
-        description: The ranges of numbers that operators or senders have filled and that have not arrived.
+        description: Only with its feature. The ranges of numbers that operators or senders have filled and that have not arrived.
 
 unit_tests:
   - name: int_resequencer__sequence_aggregates__of_verdicts

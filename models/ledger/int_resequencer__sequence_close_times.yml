@@ -24,13 +24,13 @@ models:
         description: When it was closed, in microseconds since 1970. Null while it is open.
       - name: message_ids
         description: >
-          The ids of the messages that are ready at the threshold (int_resequencer__ids_at_threshold). Null for consecutive numbers.
+          Only with its feature. The ids of the messages that are ready at the threshold (int_resequencer__ids_at_threshold). Null for consecutive numbers.
       - name: threshold_number
         description: The threshold as a number, mirrored if the sequence counts down.
       - name: last_number
         description: The last number, mirrored if the sequence counts down.
       - name: delivery_state
-        description: The state of its deliveries (row delivery_state). Null if deliveries are not tracked.
+        description: Only with its feature. The state of its deliveries (row delivery_state). Null if deliveries are not tracked.
       - name: last_taken
         description: The last release position of this epoch and the earlier ones. Null if there is none.
 

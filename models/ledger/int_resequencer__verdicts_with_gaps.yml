@@ -6,13 +6,13 @@ models:
       One row per entry with its verdict, and with the gaps that it opens or closes.
     columns:
       - name: is_unpassed_fill
-        description: Whether it is a number that an operator has given up, and that is still queued.
+        description: Only with its feature. Whether it is a number that an operator has given up, and that is still queued.
       - name: settles
         description: How many numbers it settles, by being released, given up, or late for the first time.
       - name: came_after_all
         description: Its position, if that number had been skipped or filled.
       - name: filled_range
-        description: The range that an operator has skipped or filled.
+        description: Only with its feature. The range that an operator has skipped or filled.
       - name: gap_below
         description: The positions that are missing just below it, with when the gap showed and since when it blocks.
 

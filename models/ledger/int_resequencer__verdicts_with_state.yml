@@ -12,7 +12,7 @@ models:
       - name: ranges
         description: The skipped ranges of its sequence.
       - name: came_now
-        description: The skipped positions of its sequence that have arrived in this batch.
+        description: Only with its feature. The skipped positions of its sequence that have arrived in this batch.
       - name: has_changed
         description: Whether its sequence has changed in this batch.
       - name: pending_count
@@ -26,9 +26,9 @@ models:
       - name: last_text
         description: The last number or key of its sequence, as published.
       - name: threshold_value
-        description: The key of the threshold. Null if keys are integers.
+        description: Only with its feature. The key of the threshold. Null if keys are integers.
       - name: last_value
-        description: The last key. Null if keys are integers.
+        description: Only with its feature. The last key. Null if keys are integers.
       - name: is_descending
         description: Whether its sequence counts down.
       - name: step
@@ -36,7 +36,7 @@ models:
       - name: start_number
         description: The number at which the sequences of its order group begin. Null with start auto.
       - name: ttl_us
-        description: How long a claim is remembered, in microseconds. Null without claims.
+        description: Only with its feature. How long a claim is remembered, in microseconds. Null without claims.
 
 unit_tests:
   - name: int_resequencer__verdicts_with_state__beside_its_sequence

@@ -6,7 +6,8 @@
         pre_hook=["{{ check_overwrite_mode() }}", "{{ set_commit_metadata(current_batch()) }}", "{{ omit_unused_columns() }}"],
         post_hook=[
             "{{ set_commit_metadata(none) }}", "{{ tune_spark_for_ledger(begins=false) }}", "{{ count_batch() }}", "{{ restore_codegen() }}",
-            "{{ clean_up_ledger(current_batch()) }}", "{{ check_undecodable() }}", "{{ set_codegen_for_lake() if builds_only_package() }}",
+            "{{ clean_up_ledger(current_batch()) }}", "{{ store_and_check_expression_errors() }}",
+            "{{ set_codegen_for_lake() if builds_only_package() }}",
         ],
         tblproperties={
             'resequencer.format': stored_format() | string,

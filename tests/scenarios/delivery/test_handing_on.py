@@ -262,7 +262,7 @@ def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Worked:
 
 
 @pytest.mark.parametrize("name", ARROWS)
-def test_an_arrow(worked: Worked, name: str) -> None:
+def test_each_arrow_of_the_flow_chart_delivers_its_messages(worked: Worked, name: str) -> None:
     arrow, session = ARROWS[name], SESSIONS[name]
     assert tuple([one.sequence_number for one in turn[session]] for turn in worked.arrows) == arrow.handed_on
     assert all(one.body == str(one.sequence_number) for turn in worked.arrows for one in turn[session])

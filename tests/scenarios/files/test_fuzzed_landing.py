@@ -24,7 +24,7 @@ AFTER = "2026-03-02T00:00:00Z"
     ],
 )
 @pytest.mark.usefixtures("verdicts_only")
-def test_whatever_lands(project: Project, files: int, properties: int) -> None:
+def test_each_fuzzed_record_gets_one_verdict(project: Project, files: int, properties: int) -> None:
     # A field that Spark has to infer: inference must get through all of it, too.
     project.variables = {"columns": {"message_type": "cast(extra.kind as string)"}}
     fuzzer = Fuzzer(project.landing, seed=20260301)

@@ -289,7 +289,7 @@ CUT = (
 
 
 @pytest.mark.long(part="messagebox")
-def test_m4_cuts(history: History, lake: Path) -> None:
+def test_m4_the_times_of_runs_change_no_table(history: History, lake: Path) -> None:
     """M4: the same events in other runs leave the same tables; each lands in the run that reaches it."""
     box, project = history.box, history.box.project
     for path in project.landing.parent.rglob("*.json"):
