@@ -1,5 +1,7 @@
 """The adapter's shortcuts through dbt's compiler give what dbt gives."""
 
+import subprocess
+import sys
 import tempfile
 from collections.abc import Callable, Mapping
 from pathlib import Path
@@ -84,3 +86,10 @@ def test_a_model_calls_the_macros_that_dbt_gives_it(package: str) -> None:
 
     with patch.object(MacroGenerator, "__call__", lambda self, *given, **named: (vars(self), given, named)):
         assert found(compiling.build_namespace) == found(compiling.dbts_build_namespace)
+
+
+@pytest.mark.parametrize(("value", "module"), [("false", "dbt.compilation"), ("", compiling.__name__)])
+def test_a_variable_turns_the_shortcuts_off(monkeypatch, value, module):
+    monkeypatch.setenv("RESEQUENCER_DBT_SHORTCUTS", value)
+    code = "import dbt.adapters.sparksession, dbt.compilation as c; print(c.inject_ctes_into_sql.__module__)"
+    assert subprocess.check_output([sys.executable, "-c", code], text=True).strip() == module

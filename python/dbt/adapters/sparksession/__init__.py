@@ -1,5 +1,7 @@
 """dbt adapter `sparksession`: dbt-spark with Python models in the Spark session dbt itself uses."""
 
+import os
+
 from dbt.adapters.base import AdapterPlugin
 
 from dbt.adapters.sparksession.compiling import take_shortcuts
@@ -10,8 +12,9 @@ from dbt.include import sparksession
 
 __all__ = ["Plugin", "SparksessionAdapter", "SparksessionConnectionManager", "SparksessionCredentials"]
 
-take_shortcuts()
-shorten_parsing()
+if os.environ.get("RESEQUENCER_DBT_SHORTCUTS", "").lower() != "false":
+    take_shortcuts()
+    shorten_parsing()
 
 Plugin = AdapterPlugin(
     adapter=SparksessionAdapter,
