@@ -58,7 +58,7 @@
     {%- do batch.update(_routed_range(last, batch.is_rebuild) if has_subscriptions() else {'clock_us': run_clock(last)}) -%}
     {%- do context.update({'_resequencer_bake_periods': bake_periods(ledger, batch)}) -%}
     {#- Nothing has landed yet, or the project is only being compiled, for example for its documentation. -#}
-    {%- if not execute or (settings().arrivals_relation is none and arrivals is none) -%}
+    {%- if not execute or (settings().arrivals_relation is none and arrivals is none) or is_never_built(settings().arrivals_relation) -%}
         {%- do return(batch) -%}
     {%- endif -%}
 

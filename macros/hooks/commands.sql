@@ -84,5 +84,5 @@
         {%- do columns.append(('map(' ~ texts | join(', ') ~ ')' if value is mapping else texts[0]) ~ ' as `' ~ name ~ '`') -%}
     {%- endfor -%}
     {%- do check_lake_location() -%}
-    {%- do run_query('insert into ' ~ relation ~ ' by name select ' ~ columns | join(', ')) -%}
+    {%- do run_query('insert into ' ~ table_name(relation) ~ ' by name select ' ~ columns | join(', ')) -%}
 {%- endmacro %}

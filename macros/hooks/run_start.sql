@@ -14,9 +14,12 @@
         {%- do set_codegen_for_rows(0) -%}
         {%- do register_stored_tables() if writes -%}
         {%- set unnumbered = check_format() -%}
-        {%- do _check_sources() -%}
-        {%- do _check_settings_with_spark() -%}
         {%- set last = previous_batch(model_relation('resequencer__ledger')) -%}
+        {%- do _check_arrivals(last) if _can_be_checked(arrivals_table_name()) -%}
+        {%- for input in [settings().deliveries, settings().actions] if input is not none and _can_be_checked(input.relation) -%}
+            {%- do check_input(input) -%}
+        {%- endfor -%}
+        {%- do _check_settings_with_spark() -%}
         {%- do _check_lake(last, writes) -%}
         {%- do restore_codegen() -%}
         {%- if writes -%}
@@ -42,8 +45,28 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _check_sources() -%}
-    {#- Checks that Spark can read the messages, the outcomes and the actions. -#}
+{% macro check_arrivals_model() -%}
+    {#- For the model that reads the arrivals' table: depends on it, and checks it once this run has built it. -#}
+    {%- do depend_on_table('resequencer__arrivals_relation') -%}
+    {%- if execute and is_built_in_this_run(arrivals_table_name()) -%}
+        {%- do _check_arrivals(previous_batch(model_relation('resequencer__ledger'))) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro check_input_models() -%}
+    {#- The same for the tables of outcomes and actions. -#}
+    {%- for input in [settings().deliveries, settings().actions] if input is not none -%}
+        {%- do depend_on_table(input.setting) -%}
+        {%- do check_input(input) if execute and is_built_in_this_run(input.relation) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _can_be_checked(table) -%}
+    {%- do return(not is_built_in_this_run(table) and not is_never_built(table)) -%}
+{%- endmacro %}
+
+{% macro _check_arrivals(last) -%}
+    {#- Checks that Spark can read the messages, and that they continue those of the ledger's previous_batch. -#}
     {%- set checked = settings() -%}
     {%- if checked.arrivals_relation is not none -%}
         {%- set problem = query_error('select ' ~ checked.arrivals_cursor ~ ' from ' ~ checked.arrivals_relation) -%}
@@ -66,9 +89,8 @@
         {%- do check_columns(record_fields()) -%}
     {%- endif -%}
     {%- do check_passthrough() -%}
-    {%- for input in [checked.deliveries, checked.actions] if input is not none -%}
-        {%- do check_input(input) -%}
-    {%- endfor -%}
+    {%- do check_position_kind(model_relation('resequencer__ledger'), last) if last is not none -%}
+    {%- do check_messagebox(newest_messagebox_batch(), flags.FULL_REFRESH) if has_subscriptions() and flags.WHICH in ['run', 'build'] -%}
 {%- endmacro %}
 
 {% macro _check_settings_with_spark() -%}
@@ -87,20 +109,19 @@
     {#- With as_of: newest, the clock is computed after the ingest. -#}
     {%- do run_clock(last) if settings().as_of != 'newest' -%}
     {%- do check_rebuilt_together(model_relation('resequencer__messagebox'), routed_to) if has_subscriptions() and not flags.FULL_REFRESH -%}
-    {%- if last is not none -%}
-        {%- do check_position_kind(ledger, last) -%}
-        {%- do check_no_table_lost(ledger, last) -%}
-    {%- endif -%}
-    {%- if has_subscriptions() and writes -%}
-        {%- set routed = newest_messagebox_batch() -%}
-        {%- do check_ordered_subscriptions(routed, routed_to) -%}
-        {%- do check_messagebox(routed, flags.FULL_REFRESH) -%}
-    {%- endif -%}
+    {%- do check_no_table_lost(ledger, last) if last is not none -%}
+    {%- do check_ordered_subscriptions(newest_messagebox_batch(), routed_to) if has_subscriptions() and writes -%}
     {%- if last is not none and not flags.FULL_REFRESH -%}
         {%- do check_stored_columns(last, writes) -%}
         {%- do check_order_groups(ledger, last) -%}
     {%- elif last is not none -%}
         {%- do check_history_is_complete(ledger) -%}
+    {%- endif -%}
+    {%- if writes and invocation_args_dict.get('empty') and (last or {}).get('arrivals_to') is not none -%}
+        {%- do setting_error(
+            '--empty', 'would mark new messages as read without a verdict, and ' ~ ledger ~ ' has data',
+            'use it in an empty schema, or add --exclude package:resequencer'
+        ) -%}
     {%- endif -%}
     {%- if not writes and is_format_1(last) -%}
         {%- do setting_error(ledger | string, 'is stored in format 1', 'call dbt run once, which migrates it') -%}
@@ -139,7 +160,7 @@
             ) -%}
         {%- endif -%}
     {%- endif -%}
-    {%- if checked.throughput and checked.throughput.attempts is not none -%}
+    {%- if checked.throughput and checked.throughput.attempts is not none and _can_be_checked(checked.throughput.attempts) -%}
         {%- do _check_attempts(checked.throughput.attempts) -%}
     {%- endif -%}
 {%- endmacro %}

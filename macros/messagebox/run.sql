@@ -49,7 +49,7 @@
         'is_idle': false,
         'newest_count': none,
     } -%}
-    {%- if not execute or (settings().arrivals_relation is none and arrivals is none) -%}
+    {%- if not execute or (settings().arrivals_relation is none and arrivals is none) or is_never_built(settings().arrivals_relation) -%}
         {%- do return(run) -%}
     {%- endif -%}
     {%- set newest, reported = newest_arrival(arrivals, seen.get('arrivals_to')), newest_input(inputs, seen.get('inputs_to')) -%}

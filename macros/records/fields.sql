@@ -7,6 +7,7 @@
     {%- set checked = settings() -%}
     {%- set fields = {} -%}
     {%- if checked.arrivals_relation is not none -%}
+        {%- do return({}) if is_never_built(checked.arrivals_relation) -%}
         {%- for column in cached_rows('describe query select * from ' ~ checked.arrivals_relation) -%}
             {%- do fields.update({column[0]: column[1]}) -%}
         {%- endfor -%}
@@ -199,7 +200,7 @@
 
 {% macro table_fields(relation) -%}
     {#- The columns of a table, {name: DDL type}. The result is cached per invocation. -#}
-    {%- do return(cached('table_fields', _describe_table, [relation])) -%}
+    {%- do return({} if is_never_built(relation) else cached('table_fields', _describe_table, [relation])) -%}
 {%- endmacro %}
 
 {% macro _describe_table(relation) -%}

@@ -200,7 +200,7 @@
     {%- for field in value if field not in fields -%}
         {%- do unknown_name_error(setting, field, fields) -%}
     {%- endfor -%}
-    {%- set attempts = value.get('attempts') -%}
+    {%- set attempts = table_name(value.get('attempts')) -%}
     {%- if attempts is not none and (attempts is not string or not modules.re.fullmatch('[\\w`.-]+', attempts)) -%}
         {%- do setting_error(
             setting ~ '.attempts', 'is ' ~ attempts | tojson, 'use the name of a table or view of deliveries, such as raw.attempts'

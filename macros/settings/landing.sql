@@ -158,12 +158,13 @@
             setting ~ '.' ~ field, 'is set together with relation', 'remove it, or remove relation to read files'
         ) -%}
     {%- endfor -%}
-    {%- if value.relation is not string or not modules.re.fullmatch('[\\w`.-]+', value.relation) -%}
+    {%- set relation = table_name(value.relation) -%}
+    {%- if relation is not string or not modules.re.fullmatch('[\\w`.-]+', relation) -%}
         {%- do setting_error(
             setting ~ '.relation', 'is ' ~ value.relation | tojson, 'use the name of a table or view, such as raw.outcomes'
         ) -%}
     {%- endif -%}
-    {%- do return({'setting': setting, 'relation': value.relation}) -%}
+    {%- do return({'setting': setting, 'relation': relation}) -%}
 {%- endmacro %}
 
 {% macro lookback_setting(setting, value) -%}
@@ -244,7 +245,7 @@
             setting ~ '.' ~ field, 'is missing' if value.get(field) is none else 'is ' ~ value[field] | tojson, what ~ ', as in ' ~ example
         ) -%}
     {%- endfor -%}
-    {%- do return(value) -%}
+    {%- do return(dict(value, relation=table_name(value.relation))) -%}
 {%- endmacro %}
 
 {% macro lowercase_options(landing) -%}

@@ -15,7 +15,7 @@
 {% macro parse_settings() -%}
     {#- Reads and checks the settings. `settings` caches the result. -#}
     {%- set rules = settings_table().settings -%}
-    {%- set relation = var('resequencer__arrivals_relation', none) -%}
+    {%- set relation = arrivals_table_name() -%}
     {%- set cursor = var('resequencer__arrivals_cursor', none) -%}
     {%- set by = var('resequencer__arrivals_cursor_by', none) -%}
     {%- set lookback = var('resequencer__arrivals_lookback', none) -%}

@@ -1,4 +1,5 @@
 {%- set throughput = settings().throughput -%}
+{%- do depend_on_table('resequencer__throughput', 'attempts') -%}
 {%- set own_attempts = ref('int_resequencer__begun_attempts') -%}
 {{ config(enabled=settings().python_models and settings().advice and throughput is not none) }}
 

@@ -14,6 +14,7 @@
     atomically as one partition. It reads only earlier runs, so repeating it gives the same result. Of two concurrent runs, one fails.
 -#}
 {%- set counter = settings().counter or {'relation': this, 'cursor': 'counting_run', 'by': 'counting_run', 'order_by': '1'} -%}
+{%- do depend_on_table('resequencer__counter') -%}
 {%- set run = next_counting_run(load_relation(this) if execute else none) -%}
 
 with counted as (

@@ -1,4 +1,4 @@
-{%- set has_arrivals = var('resequencer__arrivals_relation', none) is none -%}
+{%- set has_arrivals = arrivals_table_name() is none -%}
 {%- set has_files = has_arrivals and settings().landing.format != 'kafka' -%}
 {%- set has_rows = has_files and settings().landing.format in ['parquet', 'avro'] -%}
 {% if has_arrivals %}

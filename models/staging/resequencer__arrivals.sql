@@ -4,7 +4,7 @@
         incremental_strategy='insert_overwrite',
         partition_by=['kind', 'ingest_batch'],
         full_refresh=false,
-        enabled=var('resequencer__arrivals_relation', none) is none or var('resequencer__arrivals_cursor_by', none) is not none,
+        enabled=arrivals_table_name() is none or var('resequencer__arrivals_cursor_by', none) is not none,
         pre_hook="{{ check_overwrite_mode() }}",
         post_hook=[
             "{{ log_ingest() }}", "{{ drop_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ restore_codegen() }}",
@@ -26,6 +26,7 @@
     Each ingest writes the manifest partition of its own number, so two concurrent ingests conflict. The last line of this query
     stops an ingest if another one has committed since its number was compiled.
 -#}
+{%- do check_arrivals_model() -%}
 {%- set ingest = plan_ingest() -%}
 {#- For a table with a cursor per partition, each partition is treated as a file. -#}
 {%- set by_partition = settings().landing.format == 'table' -%}

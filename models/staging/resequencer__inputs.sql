@@ -21,6 +21,7 @@
     Ingests delivery outcomes and operator actions. As with arrivals, the same commit writes one manifest row per file. If the
     source is a table, its new rows are those that are not stored here yet.
 -#}
+{%- do check_input_models() -%}
 {%- set ingest = plan_input_ingest() -%}
 {#- The sources are named only for the lineage graph. -#}
 {%- do [source('resequencer_landing', 'deliveries'), source('resequencer_landing', 'actions')] -%}

@@ -2,6 +2,7 @@
 
 {#- The decoder: turns each raw record into the canonical columns. macros/ingest/record_sources.sql has the query of each source. -#}
 {%- set arrivals = ref('resequencer__arrivals') if settings().arrivals_relation is none else none -%}
+{%- do check_arrivals_model() if arrivals is none -%}
 {%- set input = record_source(arrivals) -%}
 {%- set fields, types = input.fields, input.types -%}
 {%- set has_json_properties = types.properties == 'string' %}

@@ -5,7 +5,7 @@
         is the highest cursor. next is the same, but none if count is 0. size is unknown. modified_us is SQL for the run's clock, or for the
         real time with as_of: newest, whose clock is not known yet. The query only counts rows by cursor and partition.
     -#}
-    {%- if not execute -%}
+    {%- if not execute or is_never_built(landing.relation) -%}
         {%- do return([]) -%}
     {%- endif -%}
     {%- do warn_of_rows_without_cursor(landing.relation, landing.cursor, table_fields(landing.relation)) -%}

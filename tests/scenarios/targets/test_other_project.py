@@ -16,6 +16,13 @@ from tests.support.small_project import run_dbt, run_python
 
 PARTS = ("dbt_project.yml", "models", "macros", "tests/generic", "seeds")
 
+STAGING = """
+select id, 'order-1' as sequence_id, number as sequence_number, concat('body ', number) as body, '2026-01-01T00:00:00Z' as arrived_at
+from values (1, 1), (2, 3), (3, 2) as events (id, number)
+where id <= {{ env_var('EVENTS', '2') }}
+"""
+ACTIONS = "select 'a' as action_id, 'resume' as action, 'orders' as ruleset, 'x' as sequence_id, '2026-01-01T00:00:00Z' as at"
+
 
 @pytest.fixture(scope="module")
 def other(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
@@ -42,6 +49,8 @@ def other(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
     overrides = re.findall(r"```jinja\n(.*?)```", (ROOT / "docs/customizing.md").read_text(), re.DOTALL)
     (root / "macros").mkdir()
     (root / "macros/overrides.sql").write_text("".join(overrides))
+    (root / "models/stg_events.sql").write_text(STAGING)
+    (root / "models/stg_actions.sql").write_text(ACTIONS)
     packages = {"packages": [{"git": f"file://{repository}", "revision": revision}]}
     (root / "packages.yml").write_text(yaml.safe_dump(packages))
     installed = run_dbt(root, "deps")
@@ -128,3 +137,51 @@ def record(number: int, body: str, arrived_at: str) -> dict[str, object]:
     return {
         "message_id": f"a-{number}", "sequence_id": "order-1", "sequence_number": number, "arrived_at": arrived_at, "body": body,
     }  # fmt: skip
+
+
+@pytest.fixture
+def fed(other: Project, tmp_path: Path) -> Project:
+    """The other project in an empty schema, with its own model as the input."""
+    variables = {
+        "arrivals_relation": "{{ ref('stg_events') }}",
+        "arrivals_cursor": "id",
+        "as_of": "2026-01-01T00:01:00Z",
+    }
+    return Project.in_folder(tmp_path, root=other.root, profiles=other.root, stands=True, variables=variables)
+
+
+def children(project: Project, model: str) -> list[str]:
+    nodes = project.manifest.nodes.values()
+    return [
+        node.name for node in nodes if f"model.resequencer_integration_tests.{model}" in node.depends_on_nodes
+    ]
+
+
+def test_a_model_of_the_project_is_the_input(fed: Project, monkeypatch: pytest.MonkeyPatch) -> None:
+    compiled = fed.invoke("compile", "--select", "+resequencer__ledger")
+    assert compiled.success, failure_text(compiled)
+    assert children(fed, "stg_events") == ["stg_resequencer__records"]
+    fed.run("--select", "+order_events")
+    assert events(fed) == ["order-1/1 body 1"]
+
+    monkeypatch.setenv("EVENTS", "3")
+    assert "--empty would mark new messages as read" in fed.refusal("--empty", "--select", "+order_events")
+    fed.run("--select", "+order_events")
+    assert events(fed) == [f"order-1/{number} body {number}" for number in (1, 2, 3)]
+    assert fed.query("select 1 from {s}.resequencer__ledger where disposition = 'bypass'") == []
+    assert "cannot be read" in fed.refusal("--select", "+stg_resequencer__records", arrivals_cursor="typo")
+
+
+@pytest.mark.long(part="targets")
+def test_models_feed_a_cursor_per_partition_and_the_actions(fed: Project) -> None:
+    fed.variables |= {
+        "arrivals_cursor_by": "sequence_id",
+        "actions": {"relation": "{{ ref('stg_actions') }}"},
+    }
+    compiled = fed.invoke("compile", "--select", "+resequencer__ledger")
+    assert compiled.success, failure_text(compiled)
+    assert children(fed, "stg_events") == ["resequencer__arrivals"]
+    assert children(fed, "stg_actions") == ["resequencer__inputs"]
+    fed.run("--select", "+order_events")
+    assert events(fed) == ["order-1/1 body 1"]
+    assert fed.query("select record.action_id from {s}.resequencer__inputs") == [("a",)]
