@@ -10,6 +10,7 @@
     {%- do validate_settings() -%}
     {%- if execute -%}
         {%- set writes = flags.WHICH in ['run', 'build'] -%}
+        {%- do check_spark_version(run_query('select version()').rows[0][0]) -%}
         {%- do check_file_format() -%}
         {%- do set_codegen_for_rows(0) -%}
         {%- do register_stored_tables() if writes -%}
@@ -217,4 +218,11 @@
     {%- set query = 'select message_id, cast((' ~ expression ~ ') as string) from (select ' ~ columns | join(', ') ~ ')' -%}
     {%- set problem = query_error('execute immediate ' ~ sql_text(query)) -%}
     {%- do return(none if problem is none else problem.split('== SQL')[0] | trim) -%}
+{%- endmacro %}
+
+{% macro check_spark_version(version) -%}
+    {#- The models use `* except`, SQL scripts and the UTF-8 functions. `version` is the answer of Spark's version(). -#}
+    {%- if version.split('.')[0] | int(4) < 4 -%}
+        {%- do setting_error('Spark', 'has version ' ~ version.split()[0] ~ ', but resequencer needs Spark 4', 'use Spark 4.1') -%}
+    {%- endif -%}
 {%- endmacro %}

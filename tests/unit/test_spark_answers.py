@@ -3,6 +3,7 @@
 from types import SimpleNamespace
 
 import pytest
+from dbt_common.exceptions import CompilationError
 
 PLAN = "== Physical Plan ==\n"
 
@@ -30,3 +31,9 @@ def test_control_characters_are_escaped(call_macro):
 
 def test_the_tag_release_selects_the_ordering_steps(call_macro):
     assert "release" in call_macro.manifest.nodes["model.resequencer.int_resequencer__verdicts"].tags
+
+
+def test_a_spark_before_4_is_refused(call_macro):
+    call_macro("check_spark_version", version="4.0.1 29434ea7")
+    with pytest.raises(CompilationError, match=r"Spark has version 3\.5\.10, but resequencer needs Spark 4"):
+        call_macro("check_spark_version", version="3.5.10 c1b2a3d4")
