@@ -1,10 +1,10 @@
-{% macro with_feature_columns(step) -%}
+{% macro with_feature_columns(step, select_list) -%}
     {#-
-        The select list in the call block, as changed by the features in use. The steps in models/ledger name no feature. They mark
+        A select list, as changed by the features in use. The steps in models/ledger name no feature. They mark
         their select lists with this macro, and each feature has a macro that returns its own select list for a `step`.
         A feature's column replaces the column of that name, or is added at the end. In it, `so_far` stands for the replaced expression.
     -#}
-    {%- set columns = feature_columns(step, caller()) -%}
+    {%- set columns = feature_columns(step, select_list) -%}
     {{- columns.items() | map('reverse') | map('join', ' as ') | join(',\n        ') -}}
 {%- endmacro %}
 

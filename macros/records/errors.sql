@@ -1,3 +1,11 @@
+{% macro and_tried_expressions(types) -%}
+    {#- A column _tried_… for each expression of resequencer__columns, each after a comma. -#}
+    {%- for column in computed_columns() -%}
+        ,
+        {{ try_expression(with_null_key_checks(settings().columns[column]), types[column]) }} as _tried_{{ column }}
+    {%- endfor -%}
+{%- endmacro %}
+
 {% macro try_expression(expression, type='string') -%}
     {#-
         Evaluates an expression of resequencer__columns as a string, a timestamp, a map of strings or (`array`) JSON. A Spark error gives

@@ -23,12 +23,12 @@ events as (
 
     -- For sequences with a late message: one row per late message, release and previous threshold.
     select /*+ shuffle_hash(concerned) */
-        sequence_hash,
-        sequence_id,
-        epoch,
-        arrival_moment,
-        {{ original_arrival() }} as original_arrival,
-        {% call with_feature_columns('releases') %}
+        verdicts.sequence_hash,
+        verdicts.sequence_id,
+        verdicts.epoch,
+        verdicts.arrival_moment,
+        {{ original_arrival('verdicts.') }} as original_arrival,
+        {% set columns -%}
         coalesce(reason = 'late', false) as is_late,
         case when reason = 'late' then arrival_moment when {{ occupies_number() }} then release_moment end as at,
         case
@@ -39,7 +39,8 @@ events as (
                 and is_ready and release_moment is not null
                 then struct(position, -release_moment.us as negated_release_us)
         end as release
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('releases', columns) }}
     from verdicts
     left semi join concerned
         on

@@ -19,9 +19,10 @@ with_kinds as (
     -- history copy if the state has changed.
     select
         *,
-        {% call with_feature_columns('row kinds') %}
+        {% set columns -%}
         cast(array() as array<string>) as further_rows
-        {% endcall %},
+        {%- endset -%}
+        {{ with_feature_columns('row kinds', columns) }},
         case when writes_state then coalesce(ranges, array()) else array() end as gaps,
         case when writes_state and state is not null then if(state.closed_us is null, 'head', 'closed') end as state_row_kind,
         case
@@ -67,12 +68,13 @@ final as (
 
     select
         *,
-        {% call with_feature_columns('row flags') %}
+        {% set columns -%}
         row_kind = 'message' as is_message,
         row_kind = 'message' and verdict = 'pending' as is_pending,
         row_kind in ('head', 'state', 'closed') as is_state,
         row_kind = 'message' as has_arrival
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('row flags', columns) }}
     from exploded
 
 )

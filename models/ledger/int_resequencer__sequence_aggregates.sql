@@ -6,7 +6,7 @@ with verdicts as (
     -- One row per entry, with what it contributes to its sequence. `counts` is false for a duplicate that an earlier step has rejected.
     select
         *,
-        {% call with_feature_columns('entries') %}
+        {% set columns -%}
         position as first_number,
         kind = 'message' and (is_eligible or reason is distinct from 'duplicate') as counts,
         coalesce(is_accepted, false) as was_kept,
@@ -25,7 +25,8 @@ with verdicts as (
         case
             when {{ occupies_number() }} then greatest(arrival_moment.us, extras.removed_at.us, case when is_released then release_us end)
         end as changed_at_us
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('entries', columns) }}
     from {{ ref('int_resequencer__verdicts_with_gaps') }}
     where is_orderable
 
@@ -39,7 +40,7 @@ final as (
         order_group,
         sequence_id,
         epoch,
-        {% call with_feature_columns('aggregates') %}
+        {% set columns -%}
         -- The state of the previous batch.
         first(case when kind = 'state' then extras.state end, true) as before,
         first(case when kind = 'state' then extras.last_key_value end, true) as before_last_key_value,
@@ -74,7 +75,8 @@ final as (
         collect_list(skipped) as skipped,
         collect_set(came_after_all) as came_after_all,
         collect_list(gap_below) as gaps_below
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('aggregates', columns) }}
     from verdicts
     group by sequence_hash, order_group, sequence_id, epoch
 

@@ -25,14 +25,15 @@ numbered as (
     select
         counted.*,
         (select batch.clock_us from batch) as clock_us,
-        {% call with_feature_columns('settings') %}
+        {% set columns -%}
         order_groups.is_descending,
         order_groups.start_number,
         order_groups.step,
         order_groups.alarm_us as suspends_after_us,
         {{ number_at('counted.threshold', 'order_groups.step', 'order_groups.start_number') }} as threshold_number,
         {{ number_at('counted.last.position', 'order_groups.step', 'order_groups.start_number') }} as last_number
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('settings', columns) }}
     from counted
     inner join order_groups on counted.order_group = order_groups.order_group
     {{ feature_joins('settings joins') }}
@@ -44,9 +45,10 @@ stated as (
     -- Adds the last release position of this epoch and the earlier ones.
     select
         *,
-        {% call with_feature_columns('epochs') %}
+        {% set columns -%}
         max(greatest(before.last_position, last_place)) over epochs_up_to_this as last_taken
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('epochs', columns) }}
     from numbered
     window epochs_up_to_this as (partition by sequence_hash, sequence_id order by epoch)
 
@@ -57,7 +59,7 @@ final as (
     -- One row per sequence and epoch. It completes when its last number is both known and released (final_us).
     select
         *,
-        {% call with_feature_columns('close times') %}
+        {% set columns -%}
         before.threshold_released_us as threshold_left_us,
         case
             -- An earlier run has released the last number, and only higher ones are still to be released.
@@ -71,7 +73,8 @@ final as (
         end as completed_us,
         cast(null as bigint) as ended_early_us,
         coalesce(before.closed_us, ended_early_us, completed_us) as closed_us
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('close times', columns) }}
     from stated
 
 )

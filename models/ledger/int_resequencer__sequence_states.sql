@@ -12,9 +12,10 @@ final as (
     -- One row per sequence and epoch. macros/rows/types.sql lists the fields of the state.
     select
         * except (suspends_after_us, has_changed),
-        {% call with_feature_columns('changes') %}
+        {% set columns -%}
         has_changed
-        {% endcall %},
+        {%- endset -%}
+        {{ with_feature_columns('changes', columns) }},
         coalesce(before.begins_at, start_number) as begins_at,
         {{ public_number(
             'coalesce(try_add(threshold_number, step), if(threshold_number is null, coalesce(before.begins_at, start_number), null))'

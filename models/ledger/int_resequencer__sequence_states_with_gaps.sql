@@ -5,13 +5,14 @@ with states as (
 
     select
         *,
-        {% call with_feature_columns('ranges') %}
+        {% set columns -%}
         array_sort(came_after_all) as came,
         skipped as known_ranges,
         threshold as passed_up_to,
         'skipped' as new_range_state,
         true as gaps_block
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('ranges', columns) }}
     from {{ ref('int_resequencer__sequence_states') }}
 
 ),

@@ -24,11 +24,12 @@ measured as (
     -- is_in_line: the message is ready, and waits only for its release time.
     select /*+ shuffle_hash(late) */
         standing.*,
-        {% call with_feature_columns('waits') %}
+        {% set columns -%}
         late.late_by_ms,
         coalesce(standing.is_ready, false) as is_in_line,
         true as has_predecessors
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('waits', columns) }}
     from standing
     left join late
         on
@@ -45,14 +46,15 @@ waiting as (
     -- One row per entry. A held message gets the reason why it waits.
     select
         * except (reason),
-        {% call with_feature_columns('reasons') %}
+        {% set columns -%}
         case
             when verdict <> 'pending' or reason <> 'baking' or is_in_line then reason
             when state.suspends_us <= (select batch.clock_us from batch) then 'suspended'
             when has_predecessors and coalesce(state.left_threshold, begins_at) is not null then 'waiting_for_predecessor'
             else reason
         end as reason
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('reasons', columns) }}
     from measured
 
 ),
@@ -62,7 +64,7 @@ final as (
     -- Flags the messages that a gap blocks, and adds the detail of each failure.
     select
         * except (is_in_line, has_predecessors),
-        {% call with_feature_columns('details') %}
+        {% set columns -%}
         verdict = 'pending' and has_predecessors and is_orderable and not is_in_line
         and (coalesce(state.left_threshold, begins_at) is not null or reason = 'suspended') as is_blocked,
         case
@@ -70,7 +72,8 @@ final as (
             when reason = 'last_conflict' and {{ is_contradictory() }} then 'is_last and sequence_total disagree about the last number'
             when reason = 'last_conflict' then concat('the last number is ', last_text, ', announced first')
         end as detail
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('details', columns) }}
     from waiting
 
 )

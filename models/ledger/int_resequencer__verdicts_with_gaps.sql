@@ -7,11 +7,12 @@ with verdicts as (
 
     select
         *,
-        {% call with_feature_columns('numbers') %}
+        {% set columns -%}
         is_first_copy and coalesce(position > threshold, true) as is_new_number,
         cast(null as string) as gap_state,
         false as ends_gap
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('numbers', columns) }}
     from {{ ref('int_resequencer__verdicts') }}
 
 ),
@@ -22,7 +23,7 @@ final as (
         kind, sequence_hash, order_group, sequence_id, epoch, is_orderable, writes_state, is_new, position, sequence_number, key_value,
         start_position, arrival_moment, rejection_outlet, message, extras, skipped, threshold, last, is_eligible, is_accepted,
         gap_seen_us, ready_moment, release_moment, release_us, release_position, is_ready, verdict, reason,
-        {% call with_feature_columns('gaps') %}
+        {% set columns -%}
         is_released and (kind <> 'message' or verdict = 'released') as is_released,
         case
             when kind <> 'message' then 0
@@ -43,7 +44,8 @@ final as (
                     'is_given_up', ends_gap
                 )
         end as gap_below
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('gaps', columns) }}
     from verdicts
     where uuid() is not null
 

@@ -8,9 +8,10 @@ with verdicts as (
 
     select
         *,
-        {% call with_feature_columns('needs state') %}
+        {% set columns -%}
         writes_state or kind <> 'message' or verdict in ('pending', 'failure') as needs_state
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('needs state', columns) }}
     from {{ ref('int_resequencer__verdicts_with_gaps') }}
 
 ),
@@ -25,7 +26,7 @@ final as (
 
     select /*+ shuffle_hash(sequences) */
         verdicts.*,
-        {% call with_feature_columns('verdicts with state') %}
+        {% set columns -%}
         sequences.state,
         sequences.ranges,
         sequences.has_changed,
@@ -37,7 +38,8 @@ final as (
         sequences.is_descending,
         sequences.step,
         sequences.start_number
-        {% endcall %}
+        {%- endset -%}
+        {{ with_feature_columns('verdicts with state', columns) }}
     from verdicts
     left join sequences
         on

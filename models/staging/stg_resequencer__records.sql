@@ -17,12 +17,7 @@ with fields as (
 tried as (
 
     -- Evaluates the expressions of resequencer__columns. A Spark error gives null.
-    select
-        {% for column in computed_columns() -%}
-        {{ try_expression(with_null_key_checks(settings().columns[column]), types[column]) }} as _tried_{{ column }},
-        {% endfor -%}
-        *
-    from fields
+    select *{{ and_tried_expressions(types) }} from fields
 
 ),
 

@@ -42,7 +42,9 @@ followed as (
     -- Replays the outcomes and actions of each message up to the clock.
     select
         * except (course, asked),
-        case when start is not null then {{ delivery_fold('start', 'reports', 'asked', 'number', 'ended_at', 'by_the_clock') }} end as course,
+        case
+            when start is not null then {{ delivery_fold('start', 'reports', 'asked', 'number', 'ended_at', 'by_the_clock') }}
+        end as course,
         {{ activity_fold() }} as said
     from started
 

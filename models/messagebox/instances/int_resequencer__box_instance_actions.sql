@@ -56,7 +56,9 @@ final as (
             when
                 reported.record.`values` is not null
                 and not coalesce(exists(definitions.correlate, name -> reported.record.`values`[name] is null), false)
-                then {{ correlation_key('coalesce(definitions.correlate, map_keys(reported.record.`values`))', 'reported.record.`values`') }}
+                then {{ correlation_key(
+                    'coalesce(definitions.correlate, map_keys(reported.record.`values`))', 'reported.record.`values`'
+                ) }}
         end as correlation,
         case
             when reported.action = 'subscribe' and definitions.subscription is null then 'unknown_subscription'
