@@ -18,7 +18,7 @@ import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 from tests.support.browser import BROWSER_ARGUMENTS, PROJECT, SCREENSHOTS
 
-from resequencer.cli.docs import INTRODUCTION_ENDS, PLAIN_PATH, STEP, write_page
+from resequencer.cli.docs import INTRODUCTION_ENDS, PLAIN_PATH, STEP, prepare, write_page
 from resequencer.environment import BROWSER_VARIABLE, browser_command
 
 MODEL = "resequencer__released"
@@ -322,6 +322,7 @@ def test_a_model_is_in_the_folder_that_says_what_it_is() -> None:
 
 def test_private_macros_are_not_in_the_menu(page: Page, site: Path) -> None:
     manifest = json.loads((site.parent / "manifest.json").read_text(encoding="utf-8"))
+    prepare(manifest, "")
     own = [macro for macro in manifest["macros"].values() if macro["package_name"] == "resequencer"]
     shown = {macro["name"] for macro in own if macro["docs"]["show"]}
     assert {"hl7", "new_batches", "explain_match", "test_unique_together"} <= shown

@@ -83,6 +83,8 @@ def test_a_setting_is_put_back(project: Project) -> None:
         return found
 
     project.start_spark()
+    # An earlier test's failed run may have left it set.
+    assert called("restore_spark_conf") is None
     rule = EXCLUDED.replace("Filters", "Project")
     for own in (None, EXCLUDED):
         if own is not None:
