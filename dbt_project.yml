@@ -2,7 +2,7 @@
 name: resequencer
 version: "0.3.0"
 config-version: 2
-require-dbt-version: [">=1.11.0", "<1.12.0"]
+require-dbt-version: [">=1.11.0", "<1.13.0"]
 profile: resequencer
 
 model-paths: [models]
@@ -16,16 +16,16 @@ flags:
   send_anonymous_usage_stats: false
 
 on-run-start: "{{ start_run() }}"
-on-run-end: "{{ log_batch() }}{{ restore_codegen() if builds_only_package() }}"
+on-run-end: "{{ end_run() }}"
 
 models:
   resequencer:
-    +materialized: view
+    +materialized: resequencer_view
     +file_format: delta
     # Store each model's description in the catalog. For column descriptions, see docs/deployment.md.
     +persist_docs: {relation: true}
     +meta:
-      # Do not recreate a view whose definition is unchanged. This needs the sparksession adapter.
+      # Do not recreate a view whose definition is unchanged.
       leave_unchanged: true
     # Tags select one stage of the lineage graph, as in `--select tag:ordering`.
     # models/overview.md explains the colours.

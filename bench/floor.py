@@ -27,7 +27,7 @@ STATE = (
     " updated_us: bigint, skipped_ranges: array<struct<range_start: bigint, range_end: bigint>>>"
 )
 # These settings are turned off so that the payload stays one column through the sorts, as in
-# macros/runtime/codegen.sql.
+# macros/runtime/session.sql.
 WHOLE = [
     "spark.sql.optimizer.nestedSchemaPruning.enabled",
     "spark.sql.optimizer.expression.nestedPruning.enabled",

@@ -27,6 +27,7 @@ unit_tests:
     +enabled: false
 
 vars:
-  resequencer__landing: {format: json, path: landing}
+  resequencer__arrivals_relation: "{{ ref('stg_order_changes') }}"
+  resequencer__arrivals_cursor: load_id
   resequencer__rulesets:
     - {name: orders, bake_time: 10m}

@@ -36,9 +36,9 @@
     -#}
     {%- set earliest_us = -62135424000000000 -%}
     {%- set before_us = previous.get('clock_us', earliest_us) -%}
-    {%- set records, after = model_relation('stg_resequencer__records'), previous.get('arrivals_to') -%}
+    {%- set records, after = readable_relation('stg_resequencer__records'), previous.get('arrivals_to') -%}
     {%- set owned = settings().arrivals_relation is none -%}
-    {%- if records is none or (owned and model_relation('resequencer__arrivals') is none) -%}
+    {%- if records is none or (owned and readable_relation('resequencer__arrivals') is none) -%}
         {%- do return(before_us) -%}
     {%- endif -%}
     {%- set landed = 'select unix_micros(arrived_at) as us from ' ~ records -%}
@@ -52,7 +52,7 @@
     {%- set waiting = [] -%}
     {%- if previous.get('number') is not none and has_subscriptions() -%}
         {%- do waiting.append(
-            'select moment.us from ' ~ model_relation('resequencer__messagebox') ~ " where disposition = 'after_clock' and batch_group = "
+            'select moment.us from ' ~ readable_relation('resequencer__messagebox') ~ " where disposition = 'after_clock' and batch_group = "
             ~ previous.number
         ) -%}
     {%- elif previous.get('number') is not none -%}

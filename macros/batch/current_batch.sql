@@ -30,9 +30,9 @@
 
 {% macro _plan_batch() -%}
     {#- Queries the lake for the batch of this run (current_batch). -#}
-    {%- do set_codegen_for_rows(0) -%}
-    {%- set ledger, arrivals, inputs = model_relation('resequencer__ledger'), model_relation('resequencer__arrivals'),
-        model_relation('resequencer__inputs') -%}
+    {%- do tune_spark_for_rows(0) -%}
+    {%- set ledger, arrivals, inputs = model_relation('resequencer__ledger'), readable_relation('resequencer__arrivals'),
+        readable_relation('resequencer__inputs') -%}
     {%- set last = previous_batch(ledger) or {} -%}
     {%- do choose_bake_times(ledger, last) -%}
     {%- set is_rebuild = flags.FULL_REFRESH and last | length > 0 -%}
@@ -100,10 +100,9 @@
                 newest['count'] + batch.found + batch.get('entered', 0), reported['count'], carried.open
             )
         ) -%}
-        {%- do set_codegen_for_rows(
+        {%- do tune_spark_for_rows(
             [newest['count'] + batch.found, batch.get('entered', 0)] | max + reported['count'] + carried.open + carried.closed
         ) -%}
-        {%- do tune_spark_for_ledger() -%}
     {%- endif -%}
     {%- do return(batch) -%}
 {%- endmacro %}
@@ -221,7 +220,7 @@
     {%- if newest is none -%}
         {%- do return({'clock_us': last.get('clock_us', 0), 'routed_from': none, 'routed_to': none, 'entered': 0, 'entered_from': none}) -%}
     {%- endif -%}
-    {%- set box, from = model_relation('resequencer__messagebox'), none if is_rebuild else last.get('routed_to') -%}
+    {%- set box, from = readable_relation('resequencer__messagebox'), none if is_rebuild else last.get('routed_to') -%}
     {%- do check_rebuilt_together(box, from) -%}
     {%- set entered = run_query(
         'select cast(count(*) as string), cast(min(intake) as string) from ' ~ box ~ ' where ' ~ is_queue_entry()

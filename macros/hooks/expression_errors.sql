@@ -20,7 +20,7 @@
         {%- if found -%}{%- do _store_error_messages(batch, is_raised) -%}{%- endif -%}
         {%- if found and not batch.is_rebuild and found[0][3] | int > settings().max_undecodable -%}
             {%- set first_record = run_query(
-                'select left(raw_record, 500) from ' ~ with_contents(this, model_relation('int_resequencer__forwarded')) ~ ' where '
+                'select left(raw_record, 500) from ' ~ with_contents(this, readable_relation('int_resequencer__forwarded')) ~ ' where '
                 ~ is_raised
                 ~ ' and detail = ' ~ sql_text(found[0][2]) ~ ' order by intake, place limit 1'
             ).rows[0][0] -%}
@@ -29,7 +29,7 @@
                 'raises an error on ' ~ found[0][1] ~ ' records of this run (all columns: ' ~ found[0][3]
                 ~ '), more than resequencer__max_undecodable, which is ' ~ settings().max_undecodable
                 ~ '. These records are in resequencer__failure '
-                ~ ('now' if model_relation('resequencer__failure') is not none else 'once the next run has created that view')
+                ~ ('now' if readable_relation('resequencer__failure') is not none else 'once the next run has created that view')
                 ~ '. All other records were processed, and the next run continues after them. The first error: ' ~ found[0][2]
                 ~ '; the record: '
                 ~ first_record,
@@ -45,10 +45,10 @@
         This happens after the commit, because an error that a query catches leaves no message. At most 100 details get a message, and none
         do if the run is killed first. `is_raised` is the SQL condition that selects those failures.
     -#}
-    {%- set fields = known_fields(model_relation('resequencer__arrivals') if settings().arrivals_relation is none else none) -%}
+    {%- set fields = known_fields(readable_relation('resequencer__arrivals') if settings().arrivals_relation is none else none) -%}
     {%- set notes = [] -%}
     {%- for row in run_query(
-        'select detail, left(any_value(raw_record), 10000) from ' ~ with_contents(this, model_relation('int_resequencer__forwarded'))
+        'select detail, left(any_value(raw_record), 10000) from ' ~ with_contents(this, readable_relation('int_resequencer__forwarded'))
         ~ ' where ' ~ is_raised ~ ' group by detail order by detail limit 100'
     ).rows -%}
         {%- set message = _spark_error_message(row[0], row[1], fields) -%}

@@ -12,7 +12,10 @@
         {%- set writes = flags.WHICH in ['run', 'build'] -%}
         {%- do check_spark_version(run_query('select version()').rows[0][0]) -%}
         {%- do check_file_format() -%}
-        {%- do set_codegen_for_rows(0) -%}
+        {%- do _note_view_settings() -%}
+        {%- do tune_spark_for_rows(0) -%}
+        {#- The end hook restores these. -#}
+        {%- do run_cache().pop('required by ' ~ thread_id) -%}
         {%- do register_stored_tables() if writes -%}
         {%- set unnumbered = check_format() -%}
         {%- set last = previous_batch(model_relation('resequencer__ledger')) -%}
@@ -21,14 +24,33 @@
             {%- do check_input(input) -%}
         {%- endfor -%}
         {%- do _check_settings_with_spark() -%}
-        {%- do _check_lake(last, writes) -%}
-        {%- do restore_codegen() -%}
-        {%- if writes -%}
+        {%- do _check_lake(last, writes and not is_empty_run()) -%}
+        {%- do restore_tuning() -%}
+        {%- if writes and not is_empty_run() -%}
             {%- do migrate_lake(unnumbered, last) -%}
-            {%- do create_messagebox() if has_subscriptions() -%}
             {%- do delete_outdated_set_aside_rows() -%}
         {%- endif -%}
+        {%- do create_messagebox() if writes and has_subscriptions() -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro end_run() -%}
+    {#- Runs after the last model (on-run-end). It also cleans up after models that have failed. dbt compile may call it at any time. -#}
+    {%- if execute and 'view_settings' in run_cache() and flags.WHICH not in ['compile', 'generate'] -%}
+        {%- do log_batch() -%}
+        {%- for failed in run_cache().get('steps', {}) | list -%}{%- do drop_steps(failed) -%}{%- endfor -%}
+        {%- do drop_landing_tables() -%}
+        {%- do restore_spark_conf() -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _note_view_settings() -%}
+    {#- A view keeps these settings of the session, so it is created again if one changes. -#}
+    {%- set kept = [] -%}
+    {%- for row in run_query('set').rows if modules.re.match('spark.sql.(session.timeZone|timestampType|legacy.timeParser)', row[0]) -%}
+        {%- do kept.append(row | join('=')) -%}
+    {%- endfor -%}
+    {%- do run_cache().update(view_settings=kept | sort) -%}
 {%- endmacro %}
 
 {% macro validate_settings() -%}
@@ -37,6 +59,9 @@
     {%- set checked = settings() -%}
     {%- do warn_of_retired_settings() -%}
     {%- do warn_of_unscoped_properties(forwarding_rules()) -%}
+    {%- if checked.advice and is_empty_run() and flags.WHICH in ['run', 'build'] -%}
+        {%- do setting_error('resequencer__advice', 'is true, so --empty would erase the advice', 'set it to false for this run') -%}
+    {%- endif -%}
     {%- if checked.batch is not none and flags.WHICH in ['run', 'build'] -%}
         {%- do setting_error(
             'resequencer__batch',
@@ -117,12 +142,6 @@
         {%- do check_order_groups(ledger, last) -%}
     {%- elif last is not none -%}
         {%- do check_history_is_complete(ledger) -%}
-    {%- endif -%}
-    {%- if writes and invocation_args_dict.get('empty') and (last or {}).get('arrivals_to') is not none -%}
-        {%- do setting_error(
-            '--empty', 'would mark new messages as read without a verdict, and ' ~ ledger ~ ' has data',
-            'use it in an empty schema, or add --exclude package:resequencer'
-        ) -%}
     {%- endif -%}
     {%- if not writes and is_format_1(last) -%}
         {%- do setting_error(ledger | string, 'is stored in format 1', 'call dbt run once, which migrates it') -%}
@@ -223,6 +242,6 @@
 {% macro check_spark_version(version) -%}
     {#- The models use `* except`, SQL scripts and the UTF-8 functions. `version` is the answer of Spark's version(). -#}
     {%- if version.split('.')[0] | int(4) < 4 -%}
-        {%- do setting_error('Spark', 'has version ' ~ version.split()[0] ~ ', but resequencer needs Spark 4', 'use Spark 4.1') -%}
+        {%- do setting_error('Spark', 'has version ' ~ version.split()[0] ~ ', but resequencer needs Spark 4', 'use Spark 4.0 or later') -%}
     {%- endif -%}
 {%- endmacro %}

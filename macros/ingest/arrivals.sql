@@ -1,9 +1,9 @@
 {% macro plan_ingest() -%}
     {#-
-        The ingest of this run, computed once when the arrivals compile: {number, files, fields, has_table, clock_us}. The decoder is
+        The ingest of this run, computed once when the arrivals compile: {number, files, fields, clock_us}. The decoder is
         checked here against the fields of the landed data, before anything is written. An empty lake has no fields to check against.
     -#}
-    {%- do set_codegen_for_rows(0) -%}
+    {%- do tune_spark_for_rows(0) -%}
     {%- set landing = settings().landing -%}
     {%- set existing = load_relation(this) if execute else none -%}
     {#-
@@ -30,7 +30,7 @@
             )
         ) -%}
     {%- endif -%}
-    {%- do set_codegen_for_rows(record_estimate(files)) -%}
+    {%- do tune_spark_for_rows(record_estimate(files)) -%}
     {%- set fields = _ingested_fields(existing, newest) -%}
     {#- A known field keeps its type, so records are inspected only for unknown fields. -#}
     {#- A record may have a field of its own with the name of a stored time. -#}
@@ -49,7 +49,7 @@
     {%- do run_cache().update(
         ingest={'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}
     ) if execute -%}
-    {%- do return({'number': number, 'files': files, 'fields': fields, 'has_table': existing is not none, 'clock_us': clock_us}) -%}
+    {%- do return({'number': number, 'files': files, 'fields': fields, 'clock_us': clock_us}) -%}
 {%- endmacro %}
 
 {% macro landing_records(landing, files, with_values=false) -%}

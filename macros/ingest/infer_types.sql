@@ -55,8 +55,7 @@
         if a record nests too deep for Spark to describe. In Parquet, a field that nests too deep is a string.
     -#}
     {#- Fields that differ only in case must stay distinct, or Spark would reject the file. Spark also truncates long types by default. -#}
-    {%- do override_spark_conf('spark.sql.caseSensitive', 'true') -%}
-    {%- do override_spark_conf('spark.sql.debug.maxToStringFields', '1000000') -%}
+    {%- do override_spark_conf({'spark.sql.caseSensitive': 'true', 'spark.sql.debug.maxToStringFields': '1000000'}) -%}
     {%- set view = create_landing_view(landing.format, landing, files) -%}
     {%- set fields, nested, deep = {}, [], [] -%}
     {%- for column in (view or {}).get('columns', []) if column[0] | lower in wanted | map('lower') | list -%}
@@ -69,8 +68,7 @@
             {%- do fields.update({column.name: type_as_ddl(column.type, _max_type_depth())}) -%}
         {%- endfor -%}
     {%- endif -%}
-    {%- do restore_spark_conf('spark.sql.debug.maxToStringFields') -%}
-    {%- do restore_spark_conf('spark.sql.caseSensitive') -%}
+    {%- do restore_spark_conf(['spark.sql.caseSensitive', 'spark.sql.debug.maxToStringFields']) -%}
     {%- do return(none if view is none or (deep and landing.format == 'json') else fields) -%}
 {%- endmacro %}
 

@@ -3,7 +3,7 @@
         The deliveries and actions that this run loads, computed once: {number, has_table, sources: [{kind, input, files}]}. File numbers
         continue across sources.
     -#}
-    {%- do set_codegen_for_rows(0) -%}
+    {%- do tune_spark_for_rows(0) -%}
     {%- set checked = settings() -%}
     {%- set existing = load_relation(this) if execute else none -%}
     {#-
@@ -26,7 +26,7 @@
         {%- set ns.count = ns.count + files | length + 1 -%}
         {%- do sources.append({'kind': kind, 'input': input, 'files': files, 'number': ns.count - 1}) -%}
     {%- endfor -%}
-    {%- do set_codegen_for_rows(record_estimate(sources | sum('files', start=[]))) -%}
+    {%- do tune_spark_for_rows(record_estimate(sources | sum('files', start=[]))) -%}
     {%- do return({'number': number, 'has_table': existing is not none, 'sources': sources}) -%}
 {%- endmacro %}
 

@@ -12,6 +12,7 @@
                          SQL over the decoded columns: the place, the text to show, and the text for a generated message id
           needs_barrier  whether the decoding is too costly to be repeated in each filter
     -#}
+    {%- do require_spark_conf() -%}
     {%- set fields = known_fields(arrivals) -%}
     {%- set types = column_types(fields) -%}
     {%- for column in computed_columns() -%}{%- do types.update({column: column_type(types, column)}) -%}{%- endfor -%}

@@ -1,13 +1,13 @@
 {% macro register_stored_tables() -%}
     {#-
         Registers the Delta tables that lie in the warehouse but are missing from the catalog. That is the case when the metastore is new,
-        or when a first run was killed between its commit and the catalog entry. dbt would replace such tables with empty ones.
+        or when a first run was killed between its commit and the catalog entry. They would otherwise count as new.
     -#}
     {%- set missing = [] -%}
     {%- for node in graph.nodes.values() | selectattr('package_name', 'equalto', 'resequencer')
         | selectattr('resource_type', 'equalto', 'model') -%}
         {%- set relation = api.Relation.create(database=node.database, schema=node.schema, identifier=node.alias) -%}
-        {%- if node.config.materialized == 'incremental' and load_relation(relation) is none -%}
+        {%- if node.config.materialized == 'resequencer_state' and load_relation(relation) is none -%}
             {%- do missing.append((relation, node.config.get('location_root'))) -%}
         {%- endif -%}
     {%- endfor -%}
@@ -16,7 +16,7 @@
         {%- do missing.insert(0, (set_aside_table(), none)) -%}
     {%- endif -%}
     {%- for relation, location_root in missing -%}
-        {%- set roots = [location_root] if location_root else cached('schema_folders', _schema_folders, [relation.schema]) -%}
+        {%- set roots = [location_root] if location_root else cached('schema_folders', _schema_folders, [relation.without_identifier()]) -%}
         {%- for root in roots if load_relation(relation) is none -%}
             {%- do _register_table(relation, root ~ '/' ~ (relation.identifier if location_root else relation.identifier | lower)) -%}
         {%- endfor -%}
@@ -28,7 +28,7 @@
         Registers the Delta table in a folder, if there is one. Only an answer that says "no table" counts as none: any other error stops
         the run.
     -#}
-    {%- set problem = query_error('select 1 from delta.`' ~ folder.replace('`', '``') ~ '`') -%}
+    {%- set problem = query_error('select 1 from delta.' ~ quoted_name(folder)) -%}
     {%- if problem is none -%}
         {%- do run_query('create table if not exists ' ~ relation ~ ' using delta location ' ~ sql_text(folder)) -%}
         {%- do adapter.cache_added(relation.incorporate(type='table', is_delta=true)) -%}
@@ -36,9 +36,9 @@
             'resequencer: The catalog did not list ' ~ relation ~ '. The table in ' ~ folder ~ ' is registered again, with all its rows.',
             info=true
         ) -%}
-    {%- elif not modules.re.match(
-        '\\[(PATH_NOT_FOUND|DELTA_PATH_DOES_NOT_EXIST|DELTA_MISSING_DELTA_TABLE|DELTA_TABLE_NOT_FOUND)\\]', problem
-    ) -%}
+    {%- elif _lacks_commit(problem) -%}
+        {%- do run_cache().update({'unfinished ' ~ relation: folder}) -%}
+    {%- elif not problem.startswith(('[PATH_NOT_FOUND]', '[DELTA_PATH_DOES_NOT_EXIST]')) -%}
         {%- do setting_error(
             'The catalog', 'does not list ' ~ relation ~ ', and its folder ' ~ folder ~ ' cannot be read as a Delta table: ' ~ problem,
             'restore the catalog (the metastore), or make the folder readable. Nothing has been written'
@@ -46,13 +46,37 @@
     {%- endif -%}
 {%- endmacro %}
 
+{% macro has_unfinished_folder(relation) -%}
+    {#- Whether the folder of a missing table had no commit at the start of this run, and still has none. -#}
+    {%- set folder = run_cache().get('unfinished ' ~ relation) -%}
+    {%- do return(folder is not none and _lacks_commit(query_error('select 1 from delta.' ~ quoted_name(folder)) or '')) -%}
+{%- endmacro %}
+
+{% macro _lacks_commit(problem) -%}
+    {%- do return(problem.startswith(('[DELTA_MISSING_DELTA_TABLE]', '[DELTA_TABLE_NOT_FOUND]'))) -%}
+{%- endmacro %}
+
+{% macro delta_table_clauses(node) -%}
+    {#- The clauses of `create table` for a model that holds state. The adapters' own macros for them differ in their arguments. -#}
+    {%- set properties = [] -%}
+    {%- for name, value in (node.config.get('tblproperties') or {}).items() -%}
+        {%- do properties.append(sql_text(name) ~ ' = ' ~ sql_text(value)) -%}
+    {%- endfor -%}
+    using delta
+    {{ 'partitioned by (' ~ node.config.partition_by | join(', ') ~ ')' if node.config.get('partition_by') }}
+    {{ 'location ' ~ sql_text(node.config.get('location_root') ~ '/' ~ node.alias) if node.config.get('location_root') }}
+    {{ 'comment ' ~ sql_text(node.description) if node.config.persist_docs.get('relation') }}
+    {{ 'tblproperties (' ~ properties | join(', ') ~ ')' if properties }}
+{%- endmacro %}
+
 {% macro _schema_folders(schema) -%}
     {#-
         The folder in which Spark creates the tables of a schema, as a list. Some catalogs report it percent-encoded and others do not, so
         the list has both readings where they differ. It is empty if the schema does not exist: then no model of it is selected.
     -#}
-    {%- if run_query('show schemas like ' ~ sql_text(schema)).rows -%}
-        {%- for row in run_query('describe schema ' ~ schema).rows if row[0] == 'Location' -%}
+    {#- Unity Catalog names its folders itself, and forbids reading them by path. -#}
+    {%- if (adapter.type() != 'databricks' or schema.database == 'hive_metastore') and schema_exists(schema) -%}
+        {%- for row in run_query('describe schema ' ~ schema).rows if row[0] == 'Location' and row[1] -%}
             {%- set decoded = run_query('select ' ~ decoded_path(sql_text(row[1]))).rows[0][0] if '%' in row[1] else row[1] -%}
             {%- do return([decoded, row[1]] | unique(case_sensitive=true) | list) -%}
         {%- endfor -%}
@@ -65,10 +89,11 @@
         Stops the run if a lake was copied or moved with its metastore, which still names the old folders. SQL cannot change the location
         of a schema in Hive 2. The bundled adapter has corrected an embedded metastore by now (metastore.py).
     -#}
+    {%- if adapter.type() not in ['spark', 'sparksession'] -%}{%- do return('') -%}{%- endif -%}
     {%- set warehouse = (spark_conf('spark.sql.warehouse.dir') or '').rstrip('/') -%}
     {%- set table = model_relation('resequencer__ledger') or model_relation('resequencer__arrivals') -%}
     {%- if table is not none and warehouse.startswith('file:') -%}
-        {%- set own, listed = warehouse ~ '/' ~ table.schema | lower ~ '.db', _schema_folders(table.schema) -%}
+        {%- set own, listed = warehouse ~ '/' ~ table.schema | lower ~ '.db', _schema_folders(table.without_identifier()) -%}
         {%- if listed and listed[0].startswith('file:') and own.replace('///', '/') not in listed | map('replace', '///', '/')
             and query_error('select 1 from delta.' ~ quoted_name(own ~ '/' ~ table.identifier | lower)) is none -%}
             {%- do setting_error(
@@ -90,7 +115,7 @@
         'resequencer__inputs': last.inputs_to,
         'resequencer__messagebox': none if flags.FULL_REFRESH else last.routed_to,
     }.items() -%}
-        {%- if read_to is not none and 'model.resequencer.' ~ name in graph.nodes and model_relation(name) is none -%}
+        {%- if read_to is not none and 'model.resequencer.' ~ name in graph.nodes and readable_relation(name) is none -%}
             {%- do setting_error(
                 'The catalog', 'does not list ' ~ name ~ ', and the warehouse has no such table, but ' ~ ledger ~ ' has read from it',
                 'restore that table. To start again without it, drop the ledger and delete its folder. Nothing has been written'

@@ -5,7 +5,12 @@
     -#}
     {%- for node in graph.nodes.values() | selectattr('package_name', 'equalto', 'resequencer')
         | selectattr('resource_type', 'equalto', 'model') -%}
-        {%- if node.config.materialized == 'incremental' and (node.config.get('file_format') or 'delta') | lower != 'delta' -%}
+        {%- if 'resequencer_state' in node.raw_code and node.config.materialized != 'resequencer_state' -%}
+            {%- do setting_error(
+                'materialized', 'is ' ~ node.config.materialized ~ ' for the model ' ~ node.name ~ ', which would lose its state',
+                "move +materialized in dbt_project.yml under your own project's name"
+            ) -%}
+        {%- elif node.config.materialized == 'resequencer_state' and (node.config.get('file_format') or 'delta') | lower != 'delta' -%}
             {%- do setting_error(
                 'file_format',
                 'is ' ~ node.config.file_format ~ ' for the model ' ~ node.name

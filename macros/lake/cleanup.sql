@@ -176,7 +176,7 @@
     {%- set changed = {
         'spark.sql.sources.parallelPartitionDiscovery.parallelism': '8', 'spark.databricks.delta.vacuum.logging.enabled': 'true'
     } -%}
-    {%- for name, value in changed.items() -%}{%- do override_spark_conf(name, value) -%}{%- endfor -%}
+    {%- do override_spark_conf(changed) -%}
     {%- do run_query('vacuum ' ~ relation) -%}
-    {%- for name in changed -%}{%- do restore_spark_conf(name) -%}{%- endfor -%}
+    {%- do restore_spark_conf(changed | list) -%}
 {%- endmacro %}

@@ -1,3 +1,28 @@
+{% macro plan_write(number, replaces=none, is_rebuild=false) -%}
+    {#-
+        Tells the materialization resequencer_state to commit this model's rows. Their last partition column has the value `number`.
+        `replaces` is a condition on further partitions that the rows replace; the query must then have a row. A rebuild replaces the table.
+    -#}
+    {%- do run_cache().update({'write of ' ~ model.unique_id: {'number': number, 'replaces': replaces, 'is_rebuild': is_rebuild}}) if execute -%}
+{%- endmacro %}
+
+{% macro planned_write() -%}
+    {#- The arguments of this model's `plan_write`, or none if it has nothing to write. -#}
+    {%- do return(run_cache().get('write of ' ~ model.unique_id)) -%}
+{%- endmacro %}
+
+{% macro batch_column() -%}
+    {#- The partition column that numbers the writes of this model. -#}
+    {%- do return(config.get('partition_by')[-1]) -%}
+{%- endmacro %}
+
+{% macro guarded_rows(query, number) -%}
+    {#- The rows of a query. They fail if this model's table has the batch `number` already, or a later one. -#}
+    select * from ({{ query }}
+    )
+    {{ concurrent_write_guard('select max(' ~ batch_column() ~ ') from ' ~ this ~ ' where ' ~ batch_column() ~ ' >= ' ~ number, number) }}
+{%- endmacro %}
+
 {% macro concurrent_write_guard(newest, number) -%}
     {#-
         A filter that fails the write if another run has committed since this one was compiled. The write would otherwise build on old state
@@ -10,26 +35,6 @@ where
     or raise_error('Another run wrote to this table meanwhile. This one has changed nothing in it, and nothing is lost: run again.') is null
 {%- endmacro %}
 
-{% macro check_overwrite_mode() -%}
-    {#-
-        Stops a model before its `insert overwrite` unless that replaces only the partitions that it writes. dbt sets this mode in the
-        session, where a hook can change it, and the whole table would then be replaced by one batch.
-
-        This is a pre-hook, and the hooks of a project that imports this package run after it. So their text is checked too. The
-        sparksession adapter checks again at the statement itself.
-    -#}
-    {%- if execute -%}
-        {%- set name = 'spark.sql.sources.partitionOverwriteMode' -%}
-        {%- set hooks = model.config.get('pre-hook', []) | map(attribute='sql') | join('\n') -%}
-        {%- if spark_conf(name) | lower != 'dynamic' or modules.re.search('(?i)partitionOverwriteMode\\W+static', hooks) -%}
-            {%- do setting_error(
-                name, 'is not dynamic, so this run would replace all of ' ~ this ~ ' with one batch',
-                'remove the hook that changes this setting. Nothing has been written to the table'
-            ) -%}
-        {%- endif -%}
-    {%- endif -%}
-{%- endmacro %}
-
 {% macro set_commit_metadata(batch) -%}
     {#-
         Adds the batch number and the start of its run (microseconds since 1970) to the ledger's next commit in Delta's history. The commit
@@ -38,10 +43,10 @@ where
     {%- if execute -%}
         {%- set setting = 'spark.databricks.delta.commitInfo.userMetadata' -%}
         {%- if batch is none -%}
-            {%- do restore_spark_conf(setting) -%}
+            {%- do restore_spark_conf([setting]) -%}
         {%- elif not batch.is_idle -%}
             {%- do override_spark_conf(
-                setting, 'batch ' ~ batch.number ~ ' of a run since ' ~ (run_started_at.timestamp() * 1000000) | int
+                {setting: 'batch ' ~ batch.number ~ ' of a run since ' ~ (run_started_at.timestamp() * 1000000) | int}
             ) -%}
         {%- endif -%}
     {%- endif -%}

@@ -3,7 +3,7 @@
         The existing ledger, for steps that come before it and cannot ref() it. It has no rows before the first run. A rebuild reads only
         batches and outcomes (`for_rebuild`). The name comes from dbt's graph, so an alias or a custom schema works.
     -#}
-    {%- set ledger = model_relation('resequencer__ledger') if for_rebuild or not flags.FULL_REFRESH else none -%}
+    {%- set ledger = readable_relation('resequencer__ledger') if for_rebuild or not flags.FULL_REFRESH else none -%}
     {%- do return(ledger if ledger is not none else '(select ' ~ ledger_row({}) ~ ' where false) as ledger') -%}
 {%- endmacro %}
 
@@ -86,7 +86,7 @@
 
 {% macro newest_messagebox_batch() -%}
     {#- The batch fields of the MessageBox's `current` row, or none before the first run. -#}
-    {%- set box = model_relation('resequencer__messagebox') -%}
+    {%- set box = readable_relation('resequencer__messagebox') -%}
     {%- if box is none -%}{%- do return(none) -%}{%- endif -%}
     {%- set rows_ = run_query('select to_json(batch) from ' ~ box ~ " where disposition = 'current'").rows -%}
     {%- do return(fromjson(rows_[0][0]) if rows_ else none) -%}

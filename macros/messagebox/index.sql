@@ -56,12 +56,12 @@
 
 {% macro _query_signatures() -%}
     {#- Queries the subscription versions for index_signatures(). Those that the most subscriptions now use come first. -#}
-    {%- if not execute or model_relation('resequencer__subscription_versions') is none -%}{%- do return([]) -%}{%- endif -%}
+    {%- if not execute or readable_relation('resequencer__subscription_versions') is none -%}{%- do return([]) -%}{%- endif -%}
     {%- set found = run_query(
         'select signature, count_if(is_newest), count(*) from (select is_newest, explode(from_json(definition, '
         ~ sql_text(row_type('box_definition')) ~ ').groups) as predicates from '
         ~ '(select definition, not is_removed and version = max(version) over (partition by subscription) as is_newest from '
-        ~ model_relation('resequencer__subscription_versions') ~ ')) lateral view explode(array(' ~ signature_of(index_keys('predicates'))
+        ~ readable_relation('resequencer__subscription_versions') ~ ')) lateral view explode(array(' ~ signature_of(index_keys('predicates'))
         ~ ")) as signature where signature <> '' group by signature order by 2 desc, 3 desc, 1 limit 32"
     ).columns[0].values() -%}
     {%- set signatures = [] -%}

@@ -23,9 +23,10 @@
 
 {% macro _plan_messagebox_run() -%}
     {#- Queries the lake for messagebox_run. -#}
+    {%- do tune_spark_for_rows(0) -%}
     {%- set last = newest_messagebox_batch() -%}
-    {%- set arrivals, inputs, versions = model_relation('resequencer__arrivals'), model_relation('resequencer__inputs'),
-        model_relation('resequencer__subscription_versions') -%}
+    {%- set arrivals, inputs, versions = readable_relation('resequencer__arrivals'), readable_relation('resequencer__inputs'),
+        readable_relation('resequencer__subscription_versions') -%}
     {%- set is_rebuild = flags.FULL_REFRESH and last is not none -%}
     {%- set seen = {} if is_rebuild or last is none else last -%}
     {%- set run = {
@@ -109,7 +110,7 @@
     {%- if run.is_idle -%}
         {%- do log('resequencer: nothing new to route (batch ' ~ last.number ~ ' of the MessageBox is still the newest)', info=true) -%}
     {%- else -%}
-        {%- do set_codegen_for_rows(newest['count'] + reported['count']) -%}
+        {%- do tune_spark_for_rows(newest['count'] + reported['count']) -%}
     {%- endif -%}
     {%- do return(run) -%}
 {%- endmacro %}
@@ -130,19 +131,11 @@
         commit. After a crash, the next run does the rest.
     -#}
     {%- if execute and messagebox_run().asks_again and not messagebox_run().is_idle -%}
-        {%- set ns = namespace(is_whole=newest_messagebox_batch().is_whole) -%}
-        {%- for _ in range(10000) -%}
-            {%- if not ns.is_whole -%}
-                {%- do check_overwrite_mode() -%}
-                {%- do run_query(
-                    'insert overwrite table ' ~ this ~ ' partition (disposition, batch_group) '
-                    ~ (
-                        adapter.prepare_steps(model.compiled_code, model.schema, log_computed_step) if adapter.type() == 'sparksession'
-                        else model.compiled_code
-                    )
-                ) -%}
-                {%- set ns.is_whole = newest_messagebox_batch().is_whole -%}
-            {%- endif -%}
+        {%- set write = planned_write() -%}
+        {%- for number in range(write.number + 1, write.number + 10000) -%}
+            {%- if newest_messagebox_batch().is_whole -%}{%- do return('') -%}{%- endif -%}
+            {%- do insert_batch(store_steps(number), dict(write, number=number)) -%}
+            {%- do drop_steps() -%}
         {%- endfor -%}
     {%- endif -%}
 {%- endmacro %}

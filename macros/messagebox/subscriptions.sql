@@ -51,7 +51,7 @@
         Queries the subscription versions for filters_in_use(). A rebuild needs the filters of all versions, and so does a run that
         continues an interrupted one.
     -#}
-    {%- set versions = model_relation('resequencer__subscription_versions') -%}
+    {%- set versions = readable_relation('resequencer__subscription_versions') -%}
     {%- if not execute or versions is none -%}{%- do return([]) -%}{%- endif -%}
     {%- set definition = 'from_json(definition, ' ~ sql_text(row_type('box_definition')) ~ ').filter' -%}
     {%- set of_all_times = 'select ' ~ definition ~ ' as filter from ' ~ versions -%}
@@ -84,7 +84,7 @@
 {% macro _query_comparable_types() -%}
     {#- Queries the subscription versions for comparable_types. -#}
     {%- set types = ['text', 'number', 'boolean'] -%}
-    {%- set versions = model_relation('resequencer__subscription_versions') -%}
+    {%- set versions = readable_relation('resequencer__subscription_versions') -%}
     {%- set is_needed = versions is none
         or run_query('select 1 from ' ~ versions ~ " where definition like '%\"time\"%' limit 1").rows | length > 0 -%}
     {%- do return(types + (['time'] if is_needed else [])) -%}

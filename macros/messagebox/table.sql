@@ -2,21 +2,17 @@
     {#- resequencer__messagebox, for steps that come before it and cannot ref() it. It exists, empty, before its first batch. -#}
     {%- if not execute -%}{%- do return(this) -%}{%- endif -%}
     {%- set node = graph.nodes.values() | selectattr('name', 'equalto', 'resequencer__messagebox') | first -%}
+    {%- set node = node.defer_relation if is_deferred(node) else node -%}
     {%- do return(api.Relation.create(database=node.database, schema=node.schema, identifier=node.alias)) -%}
 {%- endmacro %}
 
 {% macro create_messagebox() -%}
     {#- Creates the empty table resequencer__messagebox before the first run, because the steps of its batches read it. -#}
-    {%- set relation = messagebox_relation() -%}
-    {%- if load_relation(relation) is none -%}
+    {%- set relation, node = messagebox_relation(), graph.nodes['model.resequencer.resequencer__messagebox'] -%}
+    {%- if load_relation(relation) is none and not is_deferred(node) and schema_exists(relation.without_identifier()) -%}
         {%- set columns = [] -%}
         {%- for column, type in row_fields().box_messagebox.items() -%}{%- do columns.append(column ~ ' ' ~ type) -%}{%- endfor -%}
-        {%- do run_query(
-            'create table if not exists ' ~ relation ~ ' (' ~ columns | join(', ')
-            ~ ") using delta partitioned by (disposition, batch_group) tblproperties ('delta.dataSkippingNumIndexedCols' = '0',"
-            " 'delta.deletedFileRetentionDuration' = '"
-            ~ version_retention() ~ "', 'delta.logRetentionDuration' = '" ~ version_retention() ~ "')"
-        ) -%}
+        {%- do run_query('create table if not exists ' ~ relation ~ ' (' ~ columns | join(', ') ~ ') ' ~ delta_table_clauses(node)) -%}
         {%- do adapter.cache_added(relation.incorporate(type='table')) -%}
     {%- endif -%}
 {%- endmacro %}

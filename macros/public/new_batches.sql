@@ -14,7 +14,7 @@
         A rebuild (--full-refresh) gives every message a newer batch, so the read ones cannot be told apart. No rebuild is possible once
         resequencer__retain has removed batches. A ledger that was dropped counts from 1 again.
     -#}
-    {%- set ledger = resequencer.model_relation('resequencer__ledger') -%}
+    {%- set ledger = resequencer.readable_relation('resequencer__ledger') -%}
     {%- set is_read = 'select 1 from ' ~ relation ~ ' where batch_id <= ' ~ newest ~ ' limit 1' -%}
     {%- set has_forgotten = 'select 1 from ' ~ ledger ~ " where disposition = 'batch' having min(batch.number) > 1" -%}
     {%- set begins_again = 'select 1 from ' ~ ledger ~ " where disposition = 'current' having max(batch.number) < " ~ newest -%}

@@ -14,7 +14,7 @@
             {%- do exceptions.raise_compiler_error('There is nothing to summarize yet. Fix: call dbt run first.') -%}
         {%- endif -%}
 
-        {%- do set_codegen_for_lake() -%}
+        {%- do tune_spark_for_lake() -%}
         {%- set lines = ['', 'Arrivals and where they went', '----------------------------'] -%}
         {%- set totals = run_query(
             "select 'released', null, count(*) from " ~ relations.resequencer__released ~ ' where not is_stand_in'
@@ -96,7 +96,7 @@
             'bypassed messages  resequencer show bypass',
             'failed messages    resequencer show failure',
         ]) -%}
-        {%- do restore_codegen() -%}
+        {%- do restore_tuning() -%}
         {%- for line in lines -%}{%- do print(printable(line)) -%}{%- endfor -%}
     {%- endif -%}
 {%- endmacro %}

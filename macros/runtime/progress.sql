@@ -9,11 +9,6 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro log_computed_step(name) -%}
-    {#- The adapter calls this after it has computed a step that several other steps read. -#}
-    {%- do log_progress('step ' ~ name.rpartition('__')[2] ~ ' is computed') -%}
-{%- endmacro %}
-
 {% macro is_long_run() -%}
     {#-
         Whether this run is long enough to log its progress (resequencer__progress_after), and logging is on. A shorter run logs only its

@@ -52,8 +52,7 @@
         ) -%}
     {%- endif -%}
     {%- set node = found[0] -%}
-    {%- if invocation_args_dict.get('defer') and node.get('defer_relation') and node.unique_id not in selected_resources
-        and (invocation_args_dict.get('favor_state') or not _exists(node)) -%}
+    {%- if is_deferred(node) -%}
         {%- do return(node.defer_relation.relation_name) -%}
     {%- endif -%}
     {%- do run_cache().update({'node of ' ~ node.relation_name: node}) -%}

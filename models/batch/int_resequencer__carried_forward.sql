@@ -1,6 +1,5 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}) }}
 
--- computed once
 with batch as (
 
     select * from {{ ref('int_resequencer__current_batch') }}

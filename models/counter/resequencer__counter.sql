@@ -1,11 +1,9 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='insert_overwrite',
+        materialized='resequencer_state',
         partition_by=['counting_run'],
         full_refresh=false,
         enabled=var('resequencer__counter', none) is not none,
-        pre_hook="{{ check_overwrite_mode() }}",
     )
 }}
 
@@ -15,12 +13,14 @@
 -#}
 {%- set counter = settings().counter or {'relation': this, 'cursor': 'counting_run', 'by': 'counting_run', 'order_by': '1'} -%}
 {%- do depend_on_table('resequencer__counter') -%}
-{%- set run = next_counting_run(load_relation(this) if execute else none) -%}
+{%- set existing = load_relation(this) if execute else none -%}
+{%- set run = next_counting_run(existing) -%}
+{%- do plan_write(run) -%}
 
 with counted as (
 
     -- One row per message numbered before.
-    {% if is_incremental() -%}
+    {% if existing is not none -%}
     select * from {{ this }}
     where counting_run < {{ run }}
     {%- else -%}
@@ -59,6 +59,3 @@ final as (
 )
 
 select * from final
-{% if is_incremental() -%}
-{{ concurrent_write_guard('select max(newest.counting_run) from ' ~ this ~ ' as newest', run) }}
-{%- endif %}

@@ -1,11 +1,9 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='insert_overwrite',
+        materialized='resequencer_state',
         partition_by=['disposition', 'run_group'],
         full_refresh=false,
         enabled=var('resequencer__resend', none) is not none,
-        pre_hook="{{ check_overwrite_mode() }}",
         post_hook="{{ clean_up_resend_requests() }}",
         tblproperties={
             'delta.deletedFileRetentionDuration': version_retention(),
@@ -23,6 +21,7 @@
 {%- set known_windows = ref('int_resequencer__windows') -%}
 {%- set inputs = ref('resequencer__inputs') if settings().deliveries is not none else none -%}
 {%- set run = plan_resend_run(ledger) -%}
+{%- do plan_write(run.number, replaces="disposition = 'open'") -%}
 
 with windows as (
 

@@ -1,8 +1,6 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}) }}
 
 -- Adds the gaps that each verdict opens or closes. The later steps share one copy of these rows, partitioned by sequence.
--- The adapter makes that copy. On stock dbt-spark the condition on uuid() makes Spark compute the query only once.
--- computed once
 with verdicts as (
 
     select
@@ -47,7 +45,6 @@ final as (
         {%- endset -%}
         {{ with_feature_columns('gaps', columns) }}
     from verdicts
-    where uuid() is not null
 
 )
 

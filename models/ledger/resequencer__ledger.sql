@@ -1,13 +1,11 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='insert_overwrite',
+        materialized='resequencer_state',
         partition_by=['disposition', 'batch_group'],
-        pre_hook=["{{ check_overwrite_mode() }}", "{{ set_commit_metadata(current_batch()) }}", "{{ omit_unused_columns() }}"],
+        pre_hook=["{{ set_commit_metadata(current_batch()) }}", "{{ omit_unused_columns() }}"],
         post_hook=[
-            "{{ set_commit_metadata(none) }}", "{{ tune_spark_for_ledger(begins=false) }}", "{{ count_batch() }}", "{{ restore_codegen() }}",
+            "{{ set_commit_metadata(none) }}", "{{ count_batch() }}",
             "{{ clean_up_ledger(current_batch()) }}", "{{ store_and_check_expression_errors() }}",
-            "{{ set_codegen_for_lake() if builds_only_package() }}",
         ],
         tblproperties={
             'resequencer.format': stored_format() | string,
@@ -24,6 +22,9 @@
     can be queried (docs/troubleshooting.md).
 -#}
 {%- set batch = current_batch() -%}
+{%- if not batch.is_idle or batch.clock_us > batch.previous_clock_us -%}
+{%- do plan_write(batch.number, replaces="disposition = 'current'", is_rebuild=batch.is_rebuild) -%}
+{%- endif -%}
 
 {% if batch.is_idle %}
 {#-
@@ -32,7 +33,7 @@
 -#}
 {%- set this_batch -%}
     named_struct(
-            'number', batch.number, 'clock', batch.clock, 'last_clock', timestamp_micros({{ batch.clock_us }}),
+            'number', batch.number, 'clock', batch.clock, 'last_clock', greatest(batch.last_clock, timestamp_micros({{ batch.clock_us }})),
             'previous_clock', batch.previous_clock, 'arrivals_from', batch.arrivals_from,
             'arrivals_to', batch.arrivals_to, 'inputs_from', batch.inputs_from, 'inputs_to', batch.inputs_to,
             'begins_anew', batch.begins_anew, 'order_groups', batch.order_groups, 'arrivals_by', batch.arrivals_by,
@@ -42,7 +43,7 @@
 select
     {{ ledger_row({'batch': this_batch, 'disposition': "'current'", 'batch_id': 'cast(0 as bigint)'}) }}
 from {{ this }}
-where disposition = 'current' and batch.last_clock < timestamp_micros({{ batch.clock_us }})
+where disposition = 'current'
 {% else %}
 with written as (
 
@@ -77,7 +78,4 @@ final as (
 )
 
 select * from final
-{% if is_incremental() or batch.is_rebuild -%}
-{{ concurrent_write_guard("select newest.batch.number from " ~ this ~ " as newest where newest.disposition = 'current'", batch.number) }}
-{%- endif %}
 {% endif %}

@@ -120,7 +120,6 @@ unit_tests:
       their own tests.
     overrides:
       macros:
-        is_incremental: false
         current_batch:
           {number: 1, clock_us: 100, previous: null, previous_clock_us: null, arrivals_from: null, arrivals_to: 4, inputs_from: null, inputs_to: null, begins_anew: false,
           is_idle: false, is_rebuild: false, has_closed: false}
@@ -152,7 +151,6 @@ unit_tests:
     description: A run with nothing to decide writes no batch. It stores its later clock in the current row, and changes nothing else.
     overrides:
       macros:
-        is_incremental: true
         current_batch:
           {number: 2, clock_us: 100000000, previous: 1, previous_clock_us: 50000000, arrivals_from: 4, arrivals_to: 4, inputs_from: null, inputs_to: null, begins_anew: false,
           is_idle: true, is_rebuild: false, has_closed: false}

@@ -1,11 +1,9 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='insert_overwrite',
+        materialized='resequencer_state',
         partition_by=['disposition', 'batch_group'],
         enabled=var('resequencer__subscriptions', none) is not none,
-        pre_hook="{{ check_overwrite_mode() }}",
-        post_hook=["{{ restore_codegen() }}", "{{ write_remaining_batches() }}", "{{ log_routing() }}", "{{ warn_of_repeated_ids() }}", "{{ clean_up_messagebox() }}"],
+        post_hook=["{{ write_remaining_batches() }}", "{{ log_routing() }}", "{{ warn_of_repeated_ids() }}", "{{ clean_up_messagebox() }}"],
         tblproperties={
             'delta.dataSkippingNumIndexedCols': '0',
             'delta.deletedFileRetentionDuration': version_retention(),
@@ -18,14 +16,19 @@
     The state of the MessageBox, and its only commit: one batch's routing decisions and open state. It reads the previous batch's open
     rows and the new inputs. Older rows are read only if an action needs them. resequencer__messagebox.yml describes each kind of row.
 -#}
-{%- set run = messagebox_run() %}
+{%- set run = messagebox_run() -%}
+{%- if not run.is_idle or run.clock_us > run.previous_clock_us -%}
+{%- do plan_write((run.last or 0) + 1, replaces="disposition = 'current'", is_rebuild=run.is_rebuild) -%}
+{%- endif %}
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 {% if run.is_idle %}
 with newest as (
 
-    select batch
+    select
+        batch,
+        greatest(batch.last_clock_us, {{ run.clock_us }}) as clock_us
     from {{ messagebox_relation() }}
-    where disposition = 'current' and batch.last_clock_us < {{ run.clock_us }}
+    where disposition = 'current'
 
 ),
 
@@ -35,8 +38,8 @@ final as (
     select
         {{ messagebox_row({
             'batch': row_with('batch', 'box_batch',
-                {'last_clock_us': run.clock_us,
-                'until_place': row_with('batch.until_place', 'box_place', {'us': run.clock_us, 'run': 'batch.run + 1'})}),
+                {'last_clock_us': 'clock_us',
+                'until_place': row_with('batch.until_place', 'box_place', {'us': 'clock_us', 'run': 'batch.run + 1'})}),
             'batch_id': '0', 'disposition': "'current'", 'batch_group': '0',
         }) }}
     from newest
@@ -425,7 +428,3 @@ final as (
 {% endif %}
 
 select /*+ coalesce({{ write_task_count() }}) */ * from final
-{{ concurrent_write_guard(
-    "select case when newest.batch.invocation = '" ~ invocation_id ~ "' then " ~ (run.last or 0) ~ " else newest.batch.number end from " ~ messagebox_relation()
-    ~ " as newest where newest.disposition = 'current'", (run.last or 0) + 1
-) }}

@@ -1,10 +1,9 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='insert_overwrite',
+        materialized='resequencer_state',
         partition_by=['version'],
         full_refresh=false,
-        pre_hook=["{{ delete_unused_subscription_versions() }}", "{{ check_overwrite_mode() }}"],
+        pre_hook=["{{ delete_unused_subscription_versions() }}"],
         enabled=var('resequencer__subscriptions', none) is not none,
     )
 }}
@@ -16,7 +15,9 @@
 {%- do depend_on_table('resequencer__subscriptions') -%}
 {%- set existing = load_relation(this) if execute else none -%}
 {%- set last = newest_messagebox_batch() or {} if execute else {} -%}
-{%- set run = last.get('run', 0) + 1 %}
+{%- set run = last.get('run', 0) + 1 -%}
+{%- set version = (max_partition_value(existing, 'version', 'valid_from_run < ' ~ run) or 0) + 1 -%}
+{%- do plan_write(version) %}
 with settings as (
 
     {{ subscription_definition_rows() }}
@@ -96,7 +97,7 @@ final as (
         definition,
         content_hash,
         cast({{ run }} as bigint) as valid_from_run,
-        {{ "coalesce((select max(used.version) from used), 0) + 1" if existing is not none else 'cast(1 as bigint)' }} as version
+        cast({{ version }} as bigint) as version
     from parsed
 
 )

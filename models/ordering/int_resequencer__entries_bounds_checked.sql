@@ -1,8 +1,7 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}) }}
 
 -- Step 4 of 8. Rejects messages before the start of their sequence or after its last number.
 -- A message announces the last number by is_last or by sequence_total. The first announcement wins.
--- computed once
 with entries as (
 
     select * from {{ with_features(ref('int_resequencer__entries_positioned')) }}

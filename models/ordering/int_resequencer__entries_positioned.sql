@@ -1,8 +1,7 @@
-{{ config(materialized='ephemeral') }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}) }}
 
 -- Step 3 of 8. Gives each entry its position in the sequence, and each message its deadline.
 -- Positions count up in steps of 1, however the numbers count.
--- computed once
 with entries as (
 
     select * from {{ with_features(ref('int_resequencer__entries_unioned')) }}

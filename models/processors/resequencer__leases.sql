@@ -1,10 +1,8 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='append',
+        materialized='resequencer_state',
         full_refresh=false,
         enabled=var('resequencer__deliveries', none) is not none,
-        on_schema_change='fail',
         post_hook="{{ clean_up_leases() }}",
         tblproperties={
             'delta.isolationLevel': 'Serializable',

@@ -1,5 +1,3 @@
-{{ config(materialized='view') }}
-
 {%- set rules = forwarding_rules() -%}
 
 with records as (

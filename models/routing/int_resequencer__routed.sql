@@ -1,5 +1,3 @@
-{{ config(materialized='view') }}
-
 {%- set claims = has_mode('claims') -%}
 {%- set wraps = has_mode('wrap_at') -%}
 {%- set links = has_mode('linked_by') -%}

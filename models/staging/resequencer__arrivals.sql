@@ -1,13 +1,11 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='insert_overwrite',
+        materialized='resequencer_state',
         partition_by=['kind', 'ingest_batch'],
         full_refresh=false,
         enabled=arrivals_table_name() is none or var('resequencer__arrivals_cursor_by', none) is not none,
-        pre_hook="{{ check_overwrite_mode() }}",
         post_hook=[
-            "{{ log_ingest() }}", "{{ drop_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ restore_codegen() }}",
+            "{{ log_ingest() }}", "{{ drop_landing_tables() }}", "{{ warn_of_files_without_records() }}",
             "{{ clean_up_arrivals(mark_ingest_committed()) }}",
         ],
         tblproperties={
@@ -22,12 +20,10 @@
 {#-
     Stores the raw records and one manifest row per file (kind `file`) in the same commit. The manifest alone shows which files were
     read, and a run that crashes has stored all of its records or none.
-
-    Each ingest writes the manifest partition of its own number, so two concurrent ingests conflict. The last line of this query
-    stops an ingest if another one has committed since its number was compiled.
 -#}
 {%- do check_arrivals_model() -%}
 {%- set ingest = plan_ingest() -%}
+{%- do plan_write(ingest.number) if ingest.files -%}
 {#- For a table with a cursor per partition, each partition is treated as a file. -#}
 {%- set by_partition = settings().landing.format == 'table' -%}
 {%- set has_files = settings().landing.format not in ['table', 'kafka'] -%}
@@ -136,6 +132,3 @@ final as (
 )
 
 select * from final
-{% if ingest.has_table -%}
-{{ concurrent_write_guard("select max(newest.ingest_batch) from " ~ this ~ " as newest where newest.kind = 'file'", ingest.number) }}
-{%- endif %}

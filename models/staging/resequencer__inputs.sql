@@ -1,13 +1,11 @@
 {{
     config(
-        materialized='incremental',
-        incremental_strategy='insert_overwrite',
+        materialized='resequencer_state',
         partition_by=['kind', 'ingest_batch'],
         full_refresh=false,
         enabled=var('resequencer__deliveries', none) is not none or var('resequencer__actions', none) is not none,
-        pre_hook="{{ check_overwrite_mode() }}",
         post_hook=[
-            "{{ drop_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ restore_codegen() }}", "{{ clean_up_inputs() }}",
+            "{{ drop_landing_tables() }}", "{{ warn_of_files_without_records() }}", "{{ clean_up_inputs() }}",
         ],
         tblproperties={
             'delta.dataSkippingStatsColumns': 'intake',
@@ -23,6 +21,7 @@
 -#}
 {%- do check_input_models() -%}
 {%- set ingest = plan_input_ingest() -%}
+{%- do plan_write(ingest.number) if ingest.sources | selectattr('files') | list or ingest.sources | selectattr('input.relation') | list -%}
 {#- The sources are named only for the lineage graph. -#}
 {%- do [source('resequencer_landing', 'deliveries'), source('resequencer_landing', 'actions')] -%}
 
@@ -51,6 +50,3 @@ final as (
 )
 
 select * from final
-{% if ingest.has_table -%}
-{{ concurrent_write_guard("select max(newest.ingest_batch) from " ~ this ~ " as newest", ingest.number) }}
-{%- endif %}

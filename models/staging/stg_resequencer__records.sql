@@ -1,5 +1,3 @@
-{{ config(materialized='view') }}
-
 {#- The decoder: turns each raw record into the canonical columns. macros/ingest/record_sources.sql has the query of each source. -#}
 {%- set arrivals = ref('resequencer__arrivals') if settings().arrivals_relation is none else none -%}
 {%- do check_arrivals_model() if arrivals is none -%}

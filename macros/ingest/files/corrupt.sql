@@ -23,7 +23,7 @@
     {%- endfor -%}
     {%- if suspects and _columns_if_readable(landing, suspects) is none -%}
         {#- Spark would truncate types with very many fields, so different types would look equal. -#}
-        {%- do override_spark_conf('spark.sql.debug.maxToStringFields', '1000000') -%}
+        {%- do override_spark_conf({'spark.sql.debug.maxToStringFields': '1000000'}) -%}
         {%- for file in _find_corrupt_files(landing, suspects) -%}
             {%- set fault = _storage_fault(landing, file) -%}
             {#- The storage may have recovered since the first try. -#}
@@ -43,7 +43,7 @@
                 {%- do broken.append(file) -%}
             {%- endif -%}
         {%- endfor -%}
-        {%- do restore_spark_conf('spark.sql.debug.maxToStringFields') -%}
+        {%- do restore_spark_conf(['spark.sql.debug.maxToStringFields']) -%}
     {%- endif -%}
     {%- for file in broken -%}
         {%- set outlet = 'resequencer__failure' if landing.setting == 'resequencer__landing' else 'resequencer__rejected_inputs' -%}

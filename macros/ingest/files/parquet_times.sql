@@ -83,7 +83,8 @@
     -#}
     {%- set tables = run_cache().setdefault('landing_tables', []) -%}
     {%- set name = api.Relation.create(
-        schema=target.schema, identifier='resequencer__landing_' ~ invocation_id.replace('-', '') ~ '_' ~ tables | length
+        database=this.database, schema=this.schema,
+        identifier='resequencer__landing_' ~ invocation_id.replace('-', '') ~ '_' ~ tables | length
     ) | string -%}
     {%- do tables.append(name) -%}
     {#- Spark reports a path URL-encoded, with a plus left as it is. -#}

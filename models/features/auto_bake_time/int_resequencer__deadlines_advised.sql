@@ -1,8 +1,7 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('auto_bake_time')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('auto_bake_time')) }}
 
 -- With bake_time: auto, the deadline is the first time at which the bake time then in force has passed.
 -- A shorter bake time releases a message no earlier than it comes into force.
--- computed once
 with entries as (
 
     select

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('claims')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('claims')) }}
 
 {#- Claims (type: claim). A message whose id was claimed within time_to_live is rejected on arrival. -#}
--- computed once
 with entries as (
 
     select * from {{ previous_step() }}

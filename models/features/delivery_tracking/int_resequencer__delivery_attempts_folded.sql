@@ -1,10 +1,9 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     Replays the attempts and outcomes of each sent message (macro delivery_fold). All readers share one copy of the result, as in
     verdicts_with_gaps.
 -#}
--- computed once
 with ends as (
 
     select * from {{ ref('int_resequencer__sequence_ends') }}
@@ -121,7 +120,6 @@ final as (
 
     -- A large batch needs another count than in verdicts_with_gaps. Otherwise Spark drops that shuffle, and repeats the steps before it.
     select /*+ repartition({{ (batch_partition_count() | int + 1) // 2 }}, sequence_hash) */ * from stopped
-    where uuid() is not null
 
 )
 

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking')) }}
 
 {#- Attaches outcomes and actions to the entries of the run. One shuffle brings together all rows of a sequence. -#}
--- computed once
 with ready as (
 
     select * from {{ previous_step('deliveries_applied') }}

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('drops')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('drops')) }}
 
 {#-
     Rejects the messages that operators drop, and their earlier duplicates. Moves deadlines after a suspension, which ends by a drop
@@ -11,7 +11,6 @@ with entries as (
 
 ),
 
--- computed once
 thrown_out as (
 
     select * from {{ ref('int_resequencer__drops_folded') }}

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('epochs')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('epochs')) }}
 
 {#- Gives each entry its epoch (reopen, reset). Later steps order each epoch like a sequence of its own. -#}
--- computed once
 with entries as (
 
     select * from {{ previous_step() }}

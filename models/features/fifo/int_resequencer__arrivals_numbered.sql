@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('fifo')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('fifo')) }}
 
 {#- First in, first out (key_type: arrival). Numbers the messages in order of arrival. -#}
--- computed once
 with entries as (
 
     select * from {{ previous_step() }}

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('linked_messages')) }}
 
 {#- Cuts the skipped ranges of linked messages into the parts that a message has covered since, and those that are still missing. -#}
--- computed once
 with ranges as (
 
     select

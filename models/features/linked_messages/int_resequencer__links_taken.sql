@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('linked_messages')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('linked_messages')) }}
 
 {#- When the threshold moves, it takes the held messages up to there, lowest first. Numbers that are missing below one are skipped. -#}
--- computed once
 with passed as (
 
     -- is_behind: the threshold had passed the message before it arrived. A shorter bake time cannot do that to a held message.

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'always'}, enabled=feature_enabled('restarts')) }}
 
 {#- Adds the initial state row of each epoch that a sender restart opens. -#}
 with placed as (
@@ -7,7 +7,6 @@ with placed as (
 
 ),
 
--- planned once
 spread as (
 
     -- The message that opens an epoch also gives its state row. With start: auto, it adds a range that skips all lower numbers.

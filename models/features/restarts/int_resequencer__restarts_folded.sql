@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('restarts')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('restarts')) }}
 
 {#-
     Finds each message's epoch where it depends on earlier messages: sender restarts (restart), numbers that jump too far (max_gap),
@@ -174,7 +174,6 @@
     and waiting.body_hash is not null and coalesce(waiting.position > state.threshold, true)
 {%- endset %}
 {%- set not_dropped %}filter(state.held, waiting -> not ({{ is_dropped }})){% endset %}
--- computed once
 with sequences as (
 
     -- needs_held: held messages can affect the epochs. Otherwise the fold need not track them, or the threshold.

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('other_algorithms')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('other_algorithms')) }}
 
 -- Gives each entry the algorithm that orders it: contiguous, linked, sorted or sessions.
--- computed once
 with entries as (
 
     select * from {{ previous_step() }}

@@ -1,11 +1,10 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     Reads delivery outcomes and operator actions, and finds when each takes effect. Like an arrival, that is no earlier than the
     clock of the run before the one that read it. An action is identified by its id across all runs. An action must name its
     sequence, and an outcome may.
 -#}
--- computed once
 -- depends_on: {{ ref('int_resequencer__current_batch') }}
 {%- set inputs = ref('resequencer__inputs') if has_inputs() else none %}
 {%- set batch = current_batch() %}

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('ranked_keys')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('ranked_keys')) }}
 
 {#- Turns keys that are not integers (double, decimal, string, two parts) into positions: their rank in the sequence, in this run. -#}
--- computed once
 with entries as (
 
     select * from {{ previous_step() }}

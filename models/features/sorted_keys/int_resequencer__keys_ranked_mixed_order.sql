@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('mixed_order')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('mixed_order')) }}
 
 {#- Ranks two-part keys again if their parts sort in opposite directions. -#}
--- computed once
 with entries as (
 
     select * from {{ previous_step() }}

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('wraparound')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('wraparound')) }}
 
 {#- Turns a wrapping counter (wrap_at) into a position that keeps growing (RFC 1982, serial number arithmetic). -#}
--- computed once
 with entries as (
 
     select * from {{ previous_step() }}

@@ -1,11 +1,10 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     One MessageBox batch: a range in the event order. A run is normally one batch. Each `reroute` or `backfill` action starts a new batch,
     because it must read the state at its own time.
 -#}
 {%- set run = messagebox_run() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 -- depends_on: {{ ref('int_resequencer__box_outcomes_and_actions') }}
 with newest as (

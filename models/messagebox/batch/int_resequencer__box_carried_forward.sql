@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     The open rows of the previous batch: references that are not done, and instances that have not ended. An instance that was created for
@@ -6,7 +6,6 @@
     files.
 -#}
 {%- set run = messagebox_run() %}
--- computed once
 with wave as (
 
     select * from {{ ref('int_resequencer__box_batch') }}

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'always'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#- All messages ingested so far, one per row, for the actions that read history (`reroute`, `backfill`). -#}
--- planned once
 with final as (
 
     select * from {{ ref('int_resequencer__box_messages') }}

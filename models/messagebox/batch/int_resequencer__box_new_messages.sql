@@ -1,8 +1,7 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'always'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#- The messages that this run may route: new ones, and those that waited for the clock. -#}
 {%- set run = messagebox_run() %}
--- planned once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 -- depends_on: {{ ref('int_resequencer__box_batch') }}
 with publications as (

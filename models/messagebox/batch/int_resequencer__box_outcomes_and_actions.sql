@@ -1,9 +1,8 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#- Delivery outcomes and actions that no batch has processed yet, with their position in the event order. -#}
 {%- set inputs = ref('resequencer__inputs') if has_inputs() else none %}
 {%- set run = messagebox_run() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 with waiting as (
 

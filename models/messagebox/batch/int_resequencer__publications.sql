@@ -1,4 +1,4 @@
-{{ config(materialized='view', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {%- set decoded = [
     'message_id', 'sequence_id', 'sequence_number', 'sequence_total', 'is_last', 'arrived_at', 'message_type', 'properties', 'entity',

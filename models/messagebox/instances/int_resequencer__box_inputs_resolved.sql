@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     This batch's outcomes and instance actions, resolved to a component or rejected with a problem. An outcome has several rows if several
@@ -8,7 +8,6 @@
     whether an outcome is ambiguous. If they accepted it, only one of those references was open, and the others ignore the outcome.
 -#}
 {%- set run = messagebox_run() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 -- depends_on: {{ ref('resequencer__arrivals') if settings().arrivals_relation is none }}
 with wave as (

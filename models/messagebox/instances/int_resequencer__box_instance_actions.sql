@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#- This batch's actions on instances. One row per action, with its component or its problem. -#}
--- computed once
 with wave as (
 
     select * from {{ ref('int_resequencer__box_batch') }}

@@ -1,11 +1,10 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     The events of the instance fold in this batch. One row per event and component. Messages of `plain` subscriptions without other events
     are left out, because routing alone decides their state. `is_unrouted` marks a component that exists only if no other subscription
     receives its message.
 -#}
--- computed once
 with matches as (
 
     select * from {{ ref('int_resequencer__box_match_pairs') }}

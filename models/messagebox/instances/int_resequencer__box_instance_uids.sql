@@ -1,10 +1,9 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     The public uids of existing instances and of those that this batch may create. It is empty if no outcome or action names an instance.
 -#}
 {%- set run = messagebox_run() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 -- depends_on: {{ ref('resequencer__arrivals') if settings().arrivals_relation is none }}
 -- depends_on: {{ ref('int_resequencer__box_match_pairs') }}

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     Runs the instance state machine (macro next_instance_state) for convoys, instances that wait for values, and all other instances that have an
@@ -9,7 +9,6 @@
     last other event before them. The component of a convoy is named l<subscription>/<correlation>.
 -#}
 {%- set finished = {'refs': "result.queue = 'done'", 'spells': 'result.until_place is not null', 'steps': 'true', 'answers': 'true'} %}
--- computed once
 with events as (
 
     select * from {{ ref('int_resequencer__box_instance_events') }}

@@ -1,10 +1,9 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     Like int_resequencer__box_instances_folded, for components that start with an unrouted message (`match: unrouted`) and have further
     events.
 -#}
--- computed once
 with events as (
 
     select * from {{ ref('int_resequencer__box_instance_events') }}

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     One row per message to route, with all its matching subscriptions. A message looks up candidates by its property values, with one
@@ -7,7 +7,6 @@
 -#}
 {%- set found = index_signatures() %}
 {%- set in_use = filters_in_use() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 with tries as (
 

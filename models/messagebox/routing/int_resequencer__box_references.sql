@@ -1,10 +1,9 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     The references that this batch creates or changes. One row per message and subscription, and for an instance subscription per
     instance. `is_simple` means that its instance was created for it, and neither has had an event since routing.
 -#}
--- computed once
 with matches as (
 
     select * from {{ ref('int_resequencer__box_match_pairs') }}

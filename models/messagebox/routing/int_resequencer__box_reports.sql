@@ -1,11 +1,10 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     The rows of int_resequencer__box_outcomes_and_actions at their final place in the order of events. At one moment outcomes come before messages.
     The exception is an outcome whose own message arrives at that moment: it follows the messages, so that it finds its reference.
 -#}
 {%- set run = messagebox_run() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 -- depends_on: {{ ref('int_resequencer__box_messages_matched') }}
 -- depends_on: {{ ref('resequencer__arrivals') if settings().arrivals_relation is none }}

@@ -1,11 +1,10 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     Messages that no subscription received. One row per failure that was open before this batch, or is new in it. `status` is open, or
     rerouted or terminated by this batch.
 -#}
 {%- set run = messagebox_run() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 -- depends_on: {{ ref('resequencer__arrivals') if settings().arrivals_relation is none }}
 -- depends_on: {{ ref('int_resequencer__box_inputs_resolved') }}

@@ -1,7 +1,6 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#- Whether any subscription receives each message, and if not, why. One row per message that this batch routes. -#}
--- computed once
 with matched as (
 
     -- For each message, which subscriptions might receive it, and what might prevent that.

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     The index that messages use to find candidate subscriptions. One row per AND group of a subscription, period in this batch, and lookup
@@ -6,7 +6,6 @@
     `rest` holds the predicates that are left to evaluate for a candidate.
 -#}
 {%- set found = index_signatures() %}
--- computed once
 -- depends_on: {{ ref('int_resequencer__box_run') }}
 with statuses as (
 

@@ -1,10 +1,9 @@
-{{ config(materialized='ephemeral', enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
 {#-
     Replays setting changes and operator actions up to the end of this batch. One row per subscription, with its previous status, the
     statuses that begin in this batch, and the results of the actions.
 -#}
--- computed once
 with wave as (
 
     select * from {{ ref('int_resequencer__box_batch') }}

@@ -45,7 +45,7 @@ def test_small_batches_are_interpreted(
 ) -> None:
     arguments = f"{{row_count: {row_count}}}"
     called = project.invoke(
-        "run-operation", "set_codegen_for_rows", "--args", arguments, compile_from=compile_from
+        "run-operation", "tune_spark_for_rows", "--args", arguments, compile_from=compile_from
     )
     assert called.success
     assert state() == expected

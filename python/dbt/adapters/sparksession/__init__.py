@@ -1,18 +1,21 @@
 """dbt adapter `sparksession`: dbt-spark with Python models in the Spark session dbt itself uses."""
 
 import os
+from importlib.metadata import version
 
 from dbt.adapters.base import AdapterPlugin
 
-from dbt.adapters.sparksession.compiling import take_shortcuts
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager, SparksessionCredentials
 from dbt.adapters.sparksession.impl import SparksessionAdapter
-from dbt.adapters.sparksession.parsing import shorten_parsing
 from dbt.include import sparksession
 
 __all__ = ["Plugin", "SparksessionAdapter", "SparksessionConnectionManager", "SparksessionCredentials"]
 
-if os.environ.get("RESEQUENCER_DBT_SHORTCUTS", "").lower() != "false":
+# The patches rely on dbt's internals, so they apply only to the version that tests/unit/test_shortcuts.py checks.
+if version("dbt-core").startswith("1.11.") and os.environ.get("RESEQUENCER_DBT_SHORTCUTS", "").lower() != "false":
+    from dbt.adapters.sparksession.compiling import take_shortcuts
+    from dbt.adapters.sparksession.parsing import shorten_parsing
+
     take_shortcuts()
     shorten_parsing()
 

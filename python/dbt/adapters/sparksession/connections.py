@@ -28,9 +28,7 @@ from dbt.adapters.sparksession.errors import (
     interrupted,
     not_in_catalog,
     overtaken,
-    static_overwrite,
 )
-from dbt.adapters.sparksession.narrow_writes import OVERWRITES_PARTITIONS
 from dbt.adapters.sparksession.session import (
     cancel_statements,
     end_command,
@@ -47,7 +45,7 @@ logger = AdapterLogger("Sparksession")
 
 _CANCEL_AGAIN_SECONDS = 0.3
 
-# The macro create_table_as writes this if an incremental model has no table yet.
+# The materializations write this if a model that keeps rows has no table yet.
 _FIRST_CREATION = "create table /* unless another run has */"
 _REPLACEMENT = "create or replace table"
 _TABLE_EXISTS = "[TABLE_OR_VIEW_ALREADY_EXISTS]"
@@ -55,9 +53,6 @@ _FOLDER_EXISTS = "[DELTA_CREATE_TABLE_WITH_NON_EMPTY_LOCATION]"
 _CATALOG_SECONDS = 5
 _FOLDER = re.compile(r"The associated location \('(.+)'\) is not empty")
 _NO_DELTA_TABLE = re.compile(r"\[DELTA_(?:MISSING_DELTA_TABLE|TABLE_NOT_FOUND)\]")
-
-_OVERWRITE_MODE = "spark.sql.sources.partitionOverwriteMode"
-_OUR_MODELS = "model.resequencer."
 
 # Slightly less than the longest view text that fits in a Derby metastore with Hive's schema.
 _DERBY_CHARACTERS = 32_000
@@ -232,23 +227,10 @@ class SparksessionConnectionManager(SparkConnectionManager):  # type: ignore[mis
         with self.exception_handler(sql):
             if _FIRST_CREATION in sql:
                 return self._create_first(sql, auto_begin, fetch, limit)
-            if OVERWRITES_PARTITIONS.match(sql):
-                self.check_overwrite_mode()
             if len(sql) > _DERBY_CHARACTERS and _CREATES_VIEW.search(sql, 0, _DERBY_CHARACTERS):
                 make_room_for_long_views(self.profile.credentials.server_side_parameters)
             response: Any = super().execute(sql, auto_begin, fetch, limit)
             return response  # type: ignore[no-any-return]
-
-    def check_overwrite_mode(self) -> None:
-        """Stops one of this package's models if its overwrite would replace the whole table.
-
-        Raises:
-            DbtRuntimeError: a hook has changed the mode since dbt set it; all threads share the session.
-        """
-        if self.get_thread_connection().name.startswith(_OUR_MODELS):
-            mode = super().execute(f"set {_OVERWRITE_MODE}", fetch=True)[1].rows[0][1]
-            if mode.lower() != "dynamic":
-                raise static_overwrite()
 
     def _create_first(self, sql: str, *arguments: Any) -> tuple[AdapterResponse, "agate.Table"]:
         """Creates a table that the catalog did not list when the run began.

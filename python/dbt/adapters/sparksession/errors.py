@@ -171,14 +171,6 @@ def not_in_catalog(folder: str) -> DbtRuntimeError:
     )
 
 
-def static_overwrite() -> DbtRuntimeError:
-    """Return the error for an overwrite that would replace a whole table."""
-    return DbtRuntimeError(
-        "spark.sql.sources.partitionOverwriteMode is not dynamic, so this run would replace the whole table\n"
-        "with one batch. Nothing has been written to the table. Fix: remove the hook that changes the mode."
-    )
-
-
 def without_java_stack(text: str) -> str:
     """The text of an error without the Java stack traces in it."""
     return _JAVA_STACK.sub("", text).strip()

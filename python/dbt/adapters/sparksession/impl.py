@@ -1,16 +1,16 @@
 """The adapter: dbt-spark, plus Python models that run in its session."""
 
+import os
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import asdict
 from functools import partial
 from multiprocessing.context import SpawnContext
 from threading import local
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
-from uuid import uuid4
 
-from dbt.adapters.base import BaseRelation, PythonJobHelper, available
+from dbt.adapters.base import PythonJobHelper, available
 from dbt.adapters.contracts.connection import AdapterResponse
 from dbt.adapters.events.logging import AdapterLogger
 from dbt.adapters.spark.connections import SparkConnectionMethod
@@ -18,16 +18,17 @@ from dbt.adapters.spark.impl import SparkAdapter
 from dbt_common.clients.agate_helper import empty_table
 from dbt_common.exceptions import DbtRuntimeError
 from pyspark import SparkContext
+from pyspark.errors import PySparkException
 
 from dbt.adapters.sparksession import landing
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager
 from dbt.adapters.sparksession.errors import ComputationError, ConfigurationError
 from dbt.adapters.sparksession.kafka import KafkaError, Partition, has_client, list_partitions
-from dbt.adapters.sparksession.narrow_writes import OVERWRITES_PARTITIONS, overwrite_without
+from dbt.adapters.sparksession.narrow_writes import REPLACES_PARTITIONS, overwrite_without
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
-from dbt.adapters.sparksession.session import compute_once, forget, session_settings, spark_session
+from dbt.adapters.sparksession.session import compute_once, session_settings, spark_session
 from dbt.adapters.sparksession.starting import start_early
-from dbt.adapters.sparksession.steps import PLANNED, RESOLVED, computed_once, nest_steps
+from dbt.adapters.sparksession.steps import nest_steps
 from resequencer.reading.folders import find_obstacles
 
 if TYPE_CHECKING:
@@ -45,23 +46,14 @@ def _stop(message: str) -> NoReturn:
     raise ConfigurationError(message)
 
 
-# A view's property, as `show table extended` prints it.
-_VIEW_DEFINITION = re.compile(r"\bdbt\.view_definition=([0-9a-f]{32})\b")
-# The first statement with which dbt writes an incremental model.
-_MAKES_MODELS_VIEW = re.compile(r"\s*create or replace temporary view \S+__dbt_tmp\b")
-
-
-def _catalog_name(relation: BaseRelation) -> tuple[str, str]:
-    """The catalog lists names in lower case, however they are spelled elsewhere."""
-    return (relation.schema or "").lower(), (relation.identifier or "").lower()
+# The statements of the macro store_steps that read a step's inputs.
+_MAKES_STEP = re.compile(r"\s*(?:create or replace temporary view __dbt__cte__|insert overwrite \S+__step_)")
 
 
 class _LeftByModel(local):
-    """The temporary objects of a thread's current model. They are dropped when the model ends."""
+    """The state of a thread's current model."""
 
     def __init__(self) -> None:
-        self.views: list[str] = []
-        self.tables: list[str] = []
         # Calls that recreate the temporary views. A view keeps the decoder that it was created with.
         self.makings: list[Callable[[], Any]] = []
         # True during a search for records that cause errors. A failure then starts no second search.
@@ -76,7 +68,6 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
 
     def __init__(self, config: Any, mp_context: SpawnContext) -> None:
         super().__init__(config, mp_context)
-        self._view_definitions: dict[tuple[str, str], str] = {}
         # The state of the current model. Each thread runs one model at a time.
         self._model = _LeftByModel()
         if not self.is_over_thrift():
@@ -92,71 +83,27 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         _stop(message)
 
     @available  # type: ignore[untyped-decorator]
-    def note_view_definition(self, relation: BaseRelation, definition: str) -> None:
-        """Records the definition from which this run creates a view, or which an existing view has."""
-        self._view_definitions[_catalog_name(relation)] = definition
-
-    @available  # type: ignore[untyped-decorator]
-    def view_definition(self, relation: BaseRelation) -> str:
-        """A view's definition hash (macro view_definition), or '' if it is unknown."""
-        noted = self._view_definitions.get(_catalog_name(relation))
-        if noted:
-            return noted
-        found = _VIEW_DEFINITION.search(relation.information or "")
-        return found.group(1) if found else ""
-
-    @available  # type: ignore[untyped-decorator]
-    def sql_settings(self) -> str:
-        """The profile's Spark SQL settings, as text. A view keeps the settings it was created with."""
-        settings: Mapping[str, str] = self.config.credentials.server_side_parameters
-        return str(sorted((name, value) for name, value in settings.items() if name.startswith("spark.sql.")))
-
-    @available  # type: ignore[untyped-decorator]
     def nest_steps(self, query: str) -> str:
-        """A view's query with its steps as subqueries (steps.py). Spark resolves it for each reader."""
-        return nest_steps(query)
+        """A query with its `with` clauses as subqueries (steps.py), unless that option is off."""
+        is_off = os.environ.get("RESEQUENCER_REWRITE_SQL", "").lower() == "false"
+        return query if is_off else nest_steps(query)
 
-    @available  # type: ignore[untyped-decorator]
-    def prepare_steps(
-        self, query: str, schema: str, after_step: Callable[[str], object] | None = None
-    ) -> str:
-        """A query with its steps as subqueries: Spark plans it faster (steps.py).
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def store_step(self, view: str, query: str, is_lazy: bool) -> None:
+        """Creates a temporary view of a query that is computed once (session.py). Not available over Thrift."""
 
-        Steps that are to be computed once become temporary views, which last until the model has ended.
+        def make() -> None:
+            with self._at_work(query):
+                compute_once(view, query, is_lazy)
 
-        Args:
-            query: A query of Spark SQL that may begin with a `with` clause.
-            schema: The model's schema. A Thrift server stores the results of such steps there temporarily.
-            after_step: A macro of the model's project. It is called with the name of each computed step.
+        logger.debug(f"Computed once, for all that read {view}:\n{query}")
+        self._past_records_that_raise(make)
+        self._model.makings.append(make)
 
-        Raises:
-            DbtRuntimeError: with Spark's message.
-        """
-        views, rest = computed_once(query, in_parts=not self.is_over_thrift())
-        # If a model writes several batches, the previous batch is written and its views can go.
-        self._forget(self._model.views)
-        self._model.views, self._model.makings = [], []
-        for name, step in views:
-            logger.debug(f"Computed once, for all that read {name}:\n{step}")
-            make = partial(self._compute_step, schema, name, step)
-            self._past_records_that_raise(make)
-            self._model.views.append(name)
-            self._model.makings.append(make)
-            if after_step is not None and not step.startswith(RESOLVED) and not PLANNED.search(step):
-                after_step(name)
-        return rest
-
-    def _compute_step(self, schema: str, name: str, step: str) -> None:
-        if not self.is_over_thrift():
-            # Spark computes much of the step immediately, in order to plan the rest.
-            with self._at_work(step):
-                compute_once(name, step)
-            return
-        # A Thrift server stores the rows in a table. It would plan a temporary view again for each reader.
-        table = f"{schema}.{name}_{uuid4().hex}"
-        self._model.tables.append(table)
-        self.connections.execute(f"create table {table} using parquet as {step}")
-        self.execute(f"create or replace temporary view {name} as select * from {table}")
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def forget_steps(self) -> None:
+        """Notes that the model's steps are dropped, so that no retry computes them again."""
+        self._model.makings = []
 
     @available.parse(lambda *_, **__: ("", empty_table()))  # type: ignore[untyped-decorator, no-untyped-call]
     def execute(
@@ -168,10 +115,10 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
             DbtRuntimeError: with Spark's message.
         """
         run = partial(self.connections.execute, sql, auto_begin, fetch, limit)
-        if self._model.omitted_columns and (overwrite := OVERWRITES_PARTITIONS.match(sql)):
+        if self._model.omitted_columns and (overwrite := REPLACES_PARTITIONS.match(sql)):
             run = partial(self._overwrite_narrowly, overwrite)
         answer: tuple[AdapterResponse, agate.Table] = self._past_records_that_raise(run)
-        if _MAKES_MODELS_VIEW.match(sql):
+        if _MAKES_STEP.match(sql):
             self._model.makings.append(run)
         return answer
 
@@ -188,10 +135,9 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
     def _overwrite_narrowly(self, statement: re.Match[str]) -> tuple[AdapterResponse, "agate.Table"]:
         omitted = self._model.omitted_columns
         logger.debug(f"Without the columns {', '.join(omitted)}:\n{statement[0]}")
-        self.connections.check_overwrite_mode()
         with self._at_work(statement[0]):
             session = spark_session(self.config.credentials.server_side_parameters)
-            overwrite_without(session, statement["table"], statement["query"], omitted)
+            overwrite_without(session, statement["table"], statement["condition"], statement["query"], omitted)
         return AdapterResponse(_message="OK"), empty_table()  # type: ignore[no-untyped-call]
 
     @available.parse_none  # type: ignore[untyped-decorator]
@@ -249,9 +195,9 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
             return value
 
     @available.parse_none  # type: ignore[untyped-decorator]
-    def set_in_session(self, name: str, value: str | None) -> None:
+    def set_in_session(self, name: str, value: str | None, is_required: bool = True) -> None:
         """Sets a session setting, or unsets it if the value is None. Not available over Thrift."""
-        with self._at_work(f"set {name} = {value}"):
+        with self._at_work(f"set {name} = {value}"), nullcontext() if is_required else suppress(PySparkException):
             if value is None:
                 session_settings().unset(name)
             else:
@@ -340,35 +286,19 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         return {"session": SessionPythonJobHelper}
 
     def post_model_hook(self, config: Mapping[str, Any], context: Any) -> None:
-        """Drops a model's step views and a Python model's temporary table, even if the model failed.
+        """Drops a Python model's temporary table, even if the model failed.
 
         dbt-spark drops that table after its last statement, so a failed merge would leave it behind.
         """
         super().post_model_hook(config, context)
         self._model.omitted_columns = ()
-        views, self._model.views, self._model.makings = self._model.views, [], []
-        if views or self._model.tables:
-            self._clean_up(f"views {', '.join(views)}", lambda: self._forget(views))
+        self.forget_steps()
         model: Any = getattr(config, "model", None)
         if getattr(model, "language", None) != "python" or config.get("materialized") != "incremental":
             return
         temporary = self.Relation.create(schema=model.schema, identifier=f"{model.alias}__dbt_tmp")
-        self._clean_up(str(temporary), lambda: self.execute(f"drop table if exists {temporary}"))
-
-    def _forget(self, views: list[str]) -> None:
-        if not self.is_over_thrift():
-            forget(views)
-            return
-        for view in views:
-            self.execute(f"drop view if exists {view}")
-        for table in self._model.tables:
-            self.execute(f"drop table if exists {table}")
-        self._model.tables = []
-
-    def _clean_up(self, what: str, drop: Callable[[], object]) -> None:
-        """Drops a model's temporary objects. A failure is only logged, so it hides no model error."""
         try:
-            with self.connections.exception_handler(what):
-                drop()
+            self.execute(f"drop table if exists {temporary}")
         except DbtRuntimeError as error:
-            logger.debug(f"Could not drop {what}: {error}")
+            # The user should see the model's own error.
+            logger.debug(f"Could not drop {temporary}: {error}")

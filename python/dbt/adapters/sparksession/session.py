@@ -32,7 +32,6 @@ from dbt.adapters.sparksession.errors import invalid_remote, lake_in_use, server
 from dbt.adapters.sparksession.java_options import class_list, is_local, with_java_options
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
 from dbt.adapters.sparksession.scratch import CHECKPOINT_DIR, LOCAL_DIR, create_scratch
-from dbt.adapters.sparksession.steps import PLANNED, RESOLVED
 from resequencer import class_archive
 from resequencer.java_environment import prepare_java_environment
 from resequencer.serving import running_server
@@ -193,26 +192,23 @@ def _follow_moved_lake(session: SparkSession, parameters: Mapping[str, str]) -> 
                 )
 
 
-def compute_once(name: str, query: str) -> None:
+def compute_once(name: str, query: str, is_lazy: bool) -> None:
     """Creates a temporary view of a query that is computed once, however often it is read.
 
     Readers do not see the query's plan, so it is also planned once. A query with a `/*+ repartition(…) */`
-    hint leaves its rows in Spark's shuffle output, so readers need not shuffle them again. A query marked `--
-    planned once` is computed when it is read. Any other query, and every query over Spark Connect, is
+    hint leaves its rows in Spark's shuffle output, so readers need not shuffle them again. A lazy
+    query is computed when it is read. Any other query, and every query over Spark Connect, is
     checkpointed. If the profile sets `spark.checkpoint.dir` (on a cluster), the rows are written there and
     survive the loss of a worker.
-
-    A part of a long chain (steps.py) is only resolved. It is planned together with its reader.
 
     Args:
         name: The name of the view.
         query: A query of Spark SQL.
+        is_lazy: Whether only the plan is made now.
     """
     assert _session is not None
     frame = _session.sql(query)
-    if query.startswith(RESOLVED):
-        frame.createOrReplaceTempView(name)
-    elif (_SPREAD.search(query) or PLANNED.search(query)) and isinstance(frame, ClassicDataFrame):
+    if (_SPREAD.search(query) or is_lazy) and isinstance(frame, ClassicDataFrame):
         _view_of_spread(frame, name)
     else:
         _kept(frame).createOrReplaceTempView(name)
@@ -274,13 +270,6 @@ def session_settings() -> RuntimeConfig:
     """The settings of the session."""
     assert _session is not None
     return _session.conf
-
-
-def forget(names: list[str]) -> None:
-    """Drops views that compute_once created."""
-    assert _session is not None
-    for name in names:
-        _session.catalog.dropTempView(name)
 
 
 def cancel_statements() -> None:

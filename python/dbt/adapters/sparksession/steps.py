@@ -2,16 +2,7 @@
 
 Spark resolves one level of a chain of `with` clauses in each pass over the whole query. It also copies a
 step's inputs when it inlines the step. Both costs grow with the square of the chain's length. Nested
-subqueries are resolved in one pass and give the same plan. dbt writes every ephemeral model as a `with`
-clause, so a query of forty steps takes a minute to plan as written, and a second or two when nested.
-
-A step with several readers is planned once per reader, together with all its inputs. This multiplies: six
-readers of six readers make 36 copies. Steps with the line `-- computed once` can be extracted from the query.
-So can steps with the line `-- planned once`, however often they are read. Their readers are then planned
-without the step's expressions, which Spark would expand at each mention of a column.
-
-Nested steps still take many passes, each over everything that is still unresolved. So a long chain can be cut
-into parts. Each part is a view that Spark resolves before it sees the next. The plan is the same.
+subqueries are resolved in one pass and give the same plan.
 """
 
 from __future__ import annotations
@@ -19,7 +10,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from functools import lru_cache
-from uuid import uuid4
 
 # String literals, quoted names and comments. Their contents are not SQL.
 _OPAQUE = re.compile(
@@ -35,56 +25,7 @@ _READ = re.compile(r"(?<![\w.])((?:from|join)\s+)(\w+)\b(?!\s*[.(])(\s+as\s+\w+)
 _BLANK = r"(?>(?:\s|--[^\n]*)*)"
 _PASSES_ON = re.compile(rf"{_BLANK}select\s+\*\s+from\s+(\w+){_BLANK}", re.IGNORECASE)
 
-_ONCE = re.compile(r"^\s*-- computed once\b", re.MULTILINE)
-PLANNED = re.compile(r"^\s*-- planned once\b", re.MULTILINE)
-RESOLVED = "-- resolved once\n"
-
-_SELECT = re.compile(r"\bselect\b", re.IGNORECASE)
-# With 12, the ledger resolves equally fast. In one piece it takes twice as long.
-_SELECTS_OF_A_PART = 30
-# The steps of a query are scanned again for each view that is extracted from it.
 _TEXTS_KEPT = 1024
-
-
-def computed_once(query: str, *, in_parts: bool = False) -> tuple[list[tuple[str, str]], str]:
-    """Extracts from a query the steps that are to be computed once.
-
-    These are the steps marked `-- computed once` that are read several times, and the steps marked `--
-    planned once` that are read at all.
-
-    Args:
-        query: A query of Spark SQL that may begin with a `with` clause.
-        in_parts: Whether to cut long chains into parts. It applies only to a query that has such steps.
-
-    Returns:
-        The name and query of each extracted step, in order, and the remaining query. These queries read
-        extracted steps by name, as views that the caller must create. Otherwise they are self-contained, and
-        nested as by nest_steps. The query of a `-- planned once` step begins with that line. The query of a
-        part begins with `RESOLVED`.
-    """
-    steps, rest = _split(query)
-    readings = _readings([*steps, ("", rest)])
-    taken = {
-        name
-        for name, body in steps
-        if (readings[name] > 1 and _ONCE.search(body)) or (readings[name] and PLANNED.search(body))
-    }
-    views: list[tuple[str, str]] = []
-    left: list[tuple[str, str]] = []
-    selects: Counter[str] = Counter()  # per remaining step, including its inputs
-    for name, body in steps:
-        size = len(_SELECT.findall(_mask(body))) + sum(selects[read] for read in set(_names_read(body)))
-        if name in taken:
-            mark = "-- planned once\n" if PLANNED.search(body) else ""
-            views.append((name, mark + _nested([*left, (name, body)], f"select * from {name}")))
-        elif in_parts and taken and readings[name] == 1 and size > _SELECTS_OF_A_PART:
-            part = f"{name}_{uuid4().hex}"  # another model may have the same step at the same time
-            views.append((part, RESOLVED + _nested([*left, (name, body)], f"select * from {name}")))
-            left.append((name, f"select * from {part}"))
-        else:
-            selects[name.lower()] = size
-            left.append((name, body))
-    return views, _nested(left, rest)
 
 
 def _join(steps: list[tuple[str, str]], rest: str) -> str:

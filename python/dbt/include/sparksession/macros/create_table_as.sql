@@ -7,23 +7,12 @@
 -#}
 {%- macro sparksession__create_table_as(temporary, relation, compiled_code, language='sql') -%}
   {%- if language != 'python' -%}
-    {%- set query = adapter.prepare_steps(compiled_code, model.schema, context.get('log_computed_step')) if has_steps(compiled_code)
-        else compiled_code -%}
+    {%- set creation = spark__create_table_as(temporary, relation, compiled_code, language) -%}
     {%- if temporary or config.get('materialized') != 'incremental' or load_relation(relation) is not none -%}
-      {{ return(spark__create_table_as(temporary, relation, query, language)) }}
-    {%- endif -%}
-    {#- Files that omit columns (narrow_writes.py) need a table that has them already. -#}
-    {%- set first_rows = 'select * from (' ~ query ~ '\n) limit 0' if adapter.omits_columns() else query -%}
-    {#- If two first runs overlap, the second would silently replace the first one's verdicts (_create_first in connections.py). -#}
-    {%- set creation = spark__create_table_as(false, relation, first_rows, language)
-        .replace('create or replace table', 'create table /* unless another run has */', 1) -%}
-    {%- if not adapter.omits_columns() -%}
       {{ return(creation) }}
     {%- endif -%}
-    {%- do adapter.execute(creation) -%}
-    {#- Another run may find the empty table, and write first. -#}
-    {%- set guarded = 'select * from (' ~ query ~ '\n) ' ~ context['concurrent_write_guard']('select max(1) from ' ~ relation, 1) -%}
-    {{ return('insert overwrite table ' ~ relation ~ ' ' ~ partition_cols(label='partition') ~ ' ' ~ guarded) }}
+    {#- If two first runs overlap, the second would silently replace the first one's rows (_create_first in connections.py). -#}
+    {{ return(creation.replace('create or replace table', 'create table /* unless another run has */', 1)) }}
   {%- endif -%}
 
   {#- Temporary views belong to the session, which all models share. -#}

@@ -1,0 +1,8 @@
+-- The package's input: one row per message, with the canonical column names and a cursor that only grows.
+select
+    load_id,
+    order_id as sequence_id,
+    version as sequence_number,
+    status as body,
+    received_at as arrived_at
+from {{ ref('order_changes') }}

@@ -1,0 +1,14 @@
+# Stock dbt-spark with a profile that only enables Delta. Delta's jars must be on Spark's class path (README.md).
+resequencer:
+  target: stock
+  outputs:
+    stock:
+      type: spark
+      method: session
+      host: NA
+      schema: "{{ env_var('RESEQUENCER_SCHEMA', 'shop') }}"
+      threads: 4
+      server_side_parameters:
+        spark.driver.memory: 2g
+        spark.sql.extensions: io.delta.sql.DeltaSparkSessionExtension
+        spark.sql.catalog.spark_catalog: org.apache.spark.sql.delta.catalog.DeltaCatalog

@@ -1,0 +1,83 @@
+{#-
+    A Delta table that holds state. A run adds one numbered batch in one commit, if the model has called `plan_write`.
+    The table is never dropped. A rebuild replaces it in one commit, and may read it. --empty only creates a missing table.
+-#}
+{% materialization resequencer_state, default -%}
+    {%- set table, existing = this.incorporate(type='table'), load_relation(this) -%}
+    {%- set write = planned_write() -%}
+    {%- do tune_spark_for_steps() if model.extra_ctes else require_spark_conf() -%}
+    {%- set leftovers = scratch_tables(this) if not is_empty_run() else {} -%}
+    {%- do run_hooks(pre_hooks) if not is_empty_run() -%}
+
+    {%- if existing is not none and (write is none or is_empty_run()) -%}
+        {%- call noop_statement('main', 'UNCHANGED') -%}{{ sql }}{%- endcall -%}
+    {%- else -%}
+        {%- do get_assert_columns_equivalent(sql) if config.get('contract').enforced -%}
+        {%- set query = store_steps(write.number if write else 0) -%}
+        {%- if existing is none -%}
+            {%- do _create_state(query, none if is_empty_run() else write) -%}
+        {%- elif write.is_rebuild -%}
+            {%- do _create_table('create or replace table', guarded_rows(query, write.number)) -%}
+        {%- else -%}
+            {%- do insert_batch(query, write) -%}
+        {%- endif -%}
+        {%- do drop_steps() -%}
+        {%- do persist_docs(table, model, for_relation=false) -%}
+    {%- endif -%}
+
+    {%- if not is_empty_run() -%}
+        {%- do drop_outdated_scratch_tables(leftovers) -%}
+        {%- do apply_grants(table, config.get('grants'), should_revoke=existing is not none) -%}
+        {%- do run_hooks(post_hooks) -%}
+    {%- endif -%}
+    {%- do restore_tuning() if config.get('partition_by') -%}
+    {%- do tune_spark_for_lake() if model.name == 'resequencer__ledger' and builds_only_package() -%}
+    {%- do release_spark_conf() -%}
+    {%- do return({'relations': [table]}) -%}
+{%- endmaterialization %}
+
+{% macro insert_batch(query, write) -%}
+    {#-
+        Commits the rows of a query as the batch `write` (plan_write). The statement names the partitions that it replaces, so no session
+        setting can make it replace others. Two runs that write the same number at once conflict on these partitions.
+    -#}
+    {%- set columns = [] -%}
+    {%- for name in run_query('describe query select * from ' ~ this).columns[0].values() -%}
+        {%- do columns.append(quoted_name(name)) -%}
+    {%- endfor -%}
+    {%- set is_new = batch_column() ~ ' = ' ~ write.number -%}
+    {%- set rows -%}
+        select {{ columns | join(', ') }} from ({{ query }}
+        )
+        {%- if not write.replaces %}
+        -- An empty batch must not delete that of another run. These rows make the guard fail.
+        union all
+        select * from {{ this }} where {{ is_new }}
+        {%- endif %}
+    {%- endset -%}
+    {%- call statement('main') -%}
+        insert into {{ this }} replace where {{ [is_new, write.replaces] | select | join(' or ') }}
+        {{ guarded_rows(rows, write.number) }}
+    {%- endcall -%}
+{%- endmacro %}
+
+{% macro _create_state(query, write) -%}
+    {#-
+        Creates the table with its first batch. `create table` fails if another run was first, and also if a killed run has left files.
+        Such files are replaced by an empty table. Files that omit columns need an empty table first, too.
+    -#}
+    {%- set is_unfinished = has_unfinished_folder(this) -%}
+    {%- set starts_empty = write is none or is_unfinished or (has_session() and adapter.omits_columns()) -%}
+    {%- do _create_table(
+        'create or replace table' if is_unfinished else 'create table /* unless another run has */',
+        'select * from (' ~ query ~ '\n) limit 0' if starts_empty else query
+    ) -%}
+    {%- do insert_batch(query, write) if write and starts_empty -%}
+{%- endmacro %}
+
+{% macro _create_table(command, query) -%}
+    {%- call statement('main') -%}
+        {{ command }} {{ this }} {{ delta_table_clauses(model) }}
+        as {{ query }}
+    {%- endcall -%}
+{%- endmacro %}
