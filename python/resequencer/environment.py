@@ -15,15 +15,15 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from importlib.util import find_spec
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from resequencer import maven
+from resequencer.jars import BY_SPARK, JARS, Jar, spark_version
 
 JAVA_VERSIONS = (17, 21)
-"""Major versions of Java that Spark 4.1 supports; the first is the one that is installed."""
+"""Major versions of Java that Spark 4 supports; the first is the one that is installed."""
 
 JAVA_REMEDY = (
     "Install one: Debian or Ubuntu: `apt-get install openjdk-17-jre-headless` as root; Fedora: `dnf"
@@ -42,78 +42,6 @@ BROWSER_VARIABLE = "RESEQUENCER_BROWSER"
 class EnvironmentProblemError(Exception):
     """A dependency is missing and could not be installed. The message says what to do."""
 
-
-@dataclass(frozen=True)
-class Jar:
-    """A Java library that Spark needs and pyspark does not include."""
-
-    coordinate: str
-    """Maven coordinate, `group:artifact:version`."""
-    sha256: str
-    """The expected SHA-256 of the file, in hexadecimal."""
-
-    @property
-    def file_name(self) -> str:
-        """The file name that Spark's resolver gives the jar. The installed copy keeps it."""
-        group, artifact, version = self.coordinate.split(":")
-        return f"{group}_{artifact}-{version}.jar"
-
-    def versions_in(self, directory: Path) -> set[Path]:
-        """The files of any version of this library in a folder."""
-        group, artifact, _ = self.coordinate.split(":")
-        return {*directory.glob(f"{group}_{artifact}-[0-9]*.jar"), *directory.glob(f"{artifact}-[0-9]*.jar")}
-
-
-# The versions of all jars: Delta, and Spark's Kafka and Avro readers. The list is complete. Their other
-# declared dependencies are either in pyspark already, mostly in newer versions (Jackson, Parquet, Avro,
-# Hadoop, Log4j, SLF4J, Snappy, RoaringBitmap), or never called (jackson-datatype-jdk8, javax.annotation).
-# With two copies of a library on Spark's class path, either one might be loaded.
-JARS = (
-    Jar(
-        "io.delta:delta-spark_4.1_2.13:4.4.0",
-        "75a9400986853c061f5109f012547de2545a5759e5e752e5ef633dabe16a4f10",
-    ),
-    Jar("io.delta:delta-storage:4.4.0", "c46735481fa8e326b0957be02b4420cbcab4b325bb08009b7f2045a95133f1cc"),
-    Jar(
-        "io.delta:delta-kernel-api:4.4.0", "ee9b5a14ac3b7efdff4d61a58478fe8eb0e5a3fbca43889dca7290795fe79a11"
-    ),
-    Jar(
-        "io.delta:delta-kernel-defaults:4.4.0",
-        "225c975199e4718b38ee5b7e6da7f19e9585024262b2cec2656b32151a856b0b",
-    ),
-    Jar(
-        "io.delta:delta-kernel-unitycatalog:4.4.0",
-        "cea22dfb4ac562b3cd27bf652697750e8336009d73fb06631363aaaad5345ffa",
-    ),
-    Jar(
-        "io.unitycatalog:unitycatalog-client:0.6.0",
-        "48257499a86b801a3e2372cec55ac226ca1c1c7eabe5c118e7302f29a1fdbc19",
-    ),
-    Jar(
-        "io.unitycatalog:unitycatalog-hadoop:0.6.0",
-        "c47b63c961c87102b9e1d63809a0915ba4c86b7652f57c8d39ca3a05b441a150",
-    ),
-    Jar(
-        "org.apache.spark:spark-sql-kafka-0-10_2.13:4.1.1",
-        "9c1ce986f548e6b1dcb0e2dfe2f253a0bc58f2232a32a0c9c6c674dd25a8570c",
-    ),
-    Jar(
-        "org.apache.spark:spark-token-provider-kafka-0-10_2.13:4.1.1",
-        "e510adc37b03d01d0a190d0dab472b5538e05eaa77454f7e9477156d7a6820ae",
-    ),
-    Jar(
-        "org.apache.spark:spark-avro_2.13:4.1.1",
-        "6a19d90bc3b6e88d8db0fa36a19273aa10fea2dbd7a62bb60e4cedd73051b32d",
-    ),
-    Jar(
-        "org.apache.kafka:kafka-clients:3.9.1",
-        "7568b998572d256f0b7bc0afdc1b7a2588b8b08415c62ce314c864a6851ae9d9",
-    ),
-    Jar(
-        "org.apache.commons:commons-pool2:2.12.1",
-        "5273c8bc8c0dca2211175c0d27efbd7228efae99689aac001a8e1ef8e872e9ef",
-    ),
-)
 
 BROKER = ("org.apache.kafka:kafka_2.13:4.1.1", "org.apache.kafka:kafka-tools:4.1.1")
 """A Kafka broker for the tests. It uses all its own dependencies, except that Scala comes from Spark."""
@@ -254,6 +182,10 @@ def ensure_jars(directory: Path) -> str:
 
     Raises EnvironmentProblemError if a jar is unavailable, has the wrong checksum, or cannot be installed.
     """
+    if spark_version() not in BY_SPARK:
+        raise EnvironmentProblemError(
+            f"pyspark {spark_version()} is not supported. Fix: install one of {', '.join(BY_SPARK)}."
+        )
     try:
         missing = [jar for jar in JARS if not is_intact(directory / jar.file_name, jar)]
         if missing:

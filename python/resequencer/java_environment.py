@@ -5,10 +5,10 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-from importlib.metadata import version
 from pathlib import Path
 
-from resequencer.environment import JARS, jar_directory, lacks_jars, pyspark_home
+from resequencer.environment import jar_directory, lacks_jars, pyspark_home
+from resequencer.jars import JARS, spark_version
 
 _CLASS_PATH = "SPARK_DIST_CLASSPATH"
 _PRINT_ENCODING = "import locale; locale.setlocale(locale.LC_ALL, ''); print(locale.getencoding())"
@@ -29,8 +29,7 @@ def prepare_java_environment() -> None:
 def spark_home() -> Path:
     """`SPARK_HOME` if it has pyspark's minor version of Spark, and otherwise pyspark's own Spark."""
     home = Path(os.environ.get("SPARK_HOME") or pyspark_home())
-    major, minor, *_ = version("pyspark").split(".")
-    fits = os.access(home, os.R_OK) and any(home.glob(f"jars/spark-core_*-{major}.{minor}.*.jar"))
+    fits = os.access(home, os.R_OK) and any(home.glob(f"jars/spark-core_*-{spark_version()}.*.jar"))
     return home if fits else pyspark_home()
 
 
