@@ -84,7 +84,21 @@ resequencer:
         spark.cleaner.referenceTracking.cleanCheckpoints: "true"
         spark.executor.memory: "{{ env_var('RESEQUENCER_EXECUTOR_MEMORY', '2g') }}"
         spark.executor.extraJavaOptions: "-XX:-DontCompileHugeMethods -Xss64m"
-    # The embedded Spark with plain dbt-spark. It runs only SQL, so set resequencer__python_models: false.
+    # The embedded Spark, for files in S3. With RESEQUENCER_BUCKET, the tables are in that bucket.
+    s3:
+      <<: *embedded
+      server_side_parameters:
+        <<: *spark
+        spark.sql.warehouse.dir: "{{ 's3a://' ~ env_var('RESEQUENCER_BUCKET') if env_var('RESEQUENCER_BUCKET', '') else env_var('RESEQUENCER_HOME', '.resequencer') }}/warehouse"
+        # The version must be that of Spark's Hadoop (docs/deployment.md).
+        spark.jars.packages: "org.apache.hadoop:hadoop-aws:{{ env_var('RESEQUENCER_HADOOP_VERSION', '3.4.2') }}"
+        # Reads AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and the optional AWS_SESSION_TOKEN.
+        spark.hadoop.fs.s3a.aws.credentials.provider: software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider
+        spark.hadoop.fs.s3a.endpoint.region: "{{ env_var('AWS_REGION', 'us-east-1') }}"
+        # For stores other than AWS.
+        spark.hadoop.fs.s3a.endpoint: "{{ env_var('AWS_ENDPOINT_URL', '') }}"
+        spark.hadoop.fs.s3a.path.style.access: "true"
+    # The embedded Spark with plain dbt-spark. It runs only SQL.
     plain:
       <<: *embedded
       type: spark
@@ -92,7 +106,7 @@ resequencer:
         <<: *spark
         # A local Spark listens on loopback only, with authentication. The bundled adapter arranges that itself.
         spark.driver.defaultJavaOptions: "{{ '-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true' if env_var('RESEQUENCER_SPARK_MASTER', 'local').split('[')[0] == 'local' else '' }}"
-    # A Thrift server (HiveThriftServer2). It runs only SQL, so set resequencer__python_models: false.
+    # A Thrift server (HiveThriftServer2). It runs only SQL.
     thrift:
       type: sparksession
       method: thrift

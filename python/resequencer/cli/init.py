@@ -53,9 +53,9 @@ def main(arguments: Sequence[str]) -> int:
     given = _parser().parse_args(arguments)
     if existing := [name for name in FILES if os.path.lexists(name)]:
         raise CommandError(f"This folder already has {existing[0]}. Run the command in a new folder.")
-    if Path.cwd().is_relative_to(given.path.resolve()):
+    if Path.cwd().is_relative_to(Path(given.path).resolve()):
         raise CommandError(
-            f"The project would be inside {given.path.resolve()}, so a run would read it as messages."
+            f"The project would be inside {Path(given.path).resolve()}, so a run would read it as messages."
             " Run the command in another folder."
         )
     try:
@@ -80,6 +80,9 @@ def main(arguments: Sequence[str]) -> int:
         print(f"A message waits at most {given.bake_time} for a missing number.")
     else:
         print("A message waits for a missing number forever. A bake_time in the ruleset limits the wait.")
+    if landing["path"].startswith("s3a:"):
+        print("The target is s3. Its first run downloads about 700 MB of jars.")
+        print("The tables are stored in this folder, unless RESEQUENCER_BUCKET names a bucket for them.")
     if ".resequencer" not in Path(".gitignore").read_text(errors="replace"):
         print(f"Add these lines to your .gitignore: {' '.join(IGNORED.split())}")
     print("\nThe settings are in dbt_project.yml. Next: resequencer run")
@@ -89,7 +92,9 @@ def main(arguments: Sequence[str]) -> int:
 def _parser() -> Parser:
     example = "resequencer init /data/orders --sequence order_id --number version --bake-time 5m"
     parser = Parser("resequencer init", DESCRIPTION, example)
-    parser.add_argument("path", type=Path, metavar="PATH", help="a folder of files, or one file")
+    parser.add_argument(
+        "path", metavar="PATH", help="a folder of files or one file, local or as s3://bucket/key"
+    )
     add = parser.add_argument
     add("--sequence", metavar="FIELD", help='identifies a sequence; "" orders all messages as one')
     add("--number", metavar="FIELD", help="a message's number within its sequence")
@@ -108,9 +113,12 @@ def _write(settings: dict[str, Any]) -> None:
     package = bundled_package()
     variables = {f"resequencer__{name}": value for name, value in settings.items()}
     listed = yaml.safe_dump(variables, sort_keys=False, allow_unicode=True, width=1000)
+    profile = (package / "profiles.yml").read_text(encoding="utf-8")
     texts = (
         PROJECT.format(package=VENDORED.as_posix(), settings=indent(listed, "  ")),
-        (package / "profiles.yml").read_text(encoding="utf-8"),
+        profile.replace("'embedded'", "'s3'", 1)
+        if settings["landing"]["path"].startswith("s3a:")
+        else profile,
         PACKAGES,
         json.dumps(schema(package), indent=2) + "\n",
     )

@@ -11,6 +11,7 @@ from itertools import islice
 from pathlib import Path
 
 from resequencer.proposing.model import ProposalError
+from resequencer.reading.content import File
 
 MAX_LISTED = 20_000
 _SKIPPED = re.compile(
@@ -23,7 +24,7 @@ _SKIPPED = re.compile(
 class Listing:
     """The files to read, in order of path."""
 
-    files: list[Path]
+    files: list[File]
     is_recursive: bool = False
     """All files are in plain subfolders, so a run needs `recursiveFileLookup`."""
     has_unread: bool = False
@@ -33,17 +34,28 @@ class Listing:
 def listing_of(path: Path) -> Listing:
     """Return the files of a folder, or the file itself."""
     if not path.exists():
-        raise ProposalError(f"{path} does not exist. Give a local folder or file.")
+        raise ProposalError(f"{path} does not exist. Give a folder, a file or an s3:// address.")
     if not path.is_dir():
         if not path.is_file() or not path.stat().st_size:
             raise ProposalError(f"{path} is empty.")
         if path.name.startswith(("_", ".")):
             raise ProposalError(f"{path} is hidden, because its name starts with {path.name[0]}. Rename it.")
-        return Listing([path])
-    found = sorted(islice(_visible_files(path), MAX_LISTED))
+        return Listing([File(path.as_uri(), path.stat().st_size)])
+    found = islice(_visible_files(path), MAX_LISTED)
+    return listing_among([File(file.as_uri(), file.stat().st_size) for file in found], path)
+
+
+def is_visible(relative: Path) -> bool:
+    """Return whether a file is neither hidden nor unfinished, by its path below the landing folder."""
+    return not _SKIPPED.search(relative.name) and not any(part[0] in "_." for part in relative.parts)
+
+
+def listing_among(visible: list[File], path: Path) -> Listing:
+    """Return those of a folder's files that a run reads."""
+    found = sorted(visible, key=lambda file: file.path)
     if not found:
         raise ProposalError(f"{path} has no files to read. Hidden, empty and unfinished files are ignored.")
-    folders = {file: file.parts[len(path.parts) : -1] for file in found}
+    folders = {file: file.path.parts[len(path.parts) : -1] for file in found}
     depth = 1 if any(names and "=" in names[0] for names in folders.values()) else None
     read = [file for file, names in folders.items() if not names or "=" in "".join(names[:depth])]
     return Listing(read, has_unread=len(read) < len(found)) if read else Listing(found, is_recursive=True)

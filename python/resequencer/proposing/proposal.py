@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 from resequencer.proposing.arrival import arrival_of, time_expression
+from resequencer.proposing.bucket import bucket_listing
 from resequencer.proposing.contents import add_body, message_id_of
 from resequencer.proposing.fields import MOST, Field, fields_of
 from resequencer.proposing.formats import FORMATS, format_of
@@ -14,11 +16,11 @@ from resequencer.proposing.numbering import Numbering, numbering_of
 from resequencer.proposing.quoting import literal_glob, sql_name
 from resequencer.proposing.sampling import MAX_FILES, Sample, sample_of
 from resequencer.proposing.start import start_of
-from resequencer.reading.content import File, StorageError
+from resequencer.reading.content import StorageError
 
 
 def propose(
-    path: Path,
+    path: Path | str,
     *,
     sequence: str | None = None,
     number: str | None = None,
@@ -31,7 +33,7 @@ def propose(
         ProposalError: the files cannot be read, or a field is wrong or cannot be identified.
     """
     try:
-        proposal, sample = _sampled(_absolute(path.expanduser()), format)
+        proposal, sample = _sampled(str(path), format)
     except (OSError, StorageError) as error:
         raise ProposalError(f"{path} cannot be read: {error}") from error
     if sample is None:
@@ -55,13 +57,15 @@ def _absolute(path: Path) -> Path:
     return path.resolve() if path.name in ("", "..") else path.parent.resolve() / path.name
 
 
-def _sampled(path: Path, format: str | None) -> tuple[Proposal, Sample | None]:
+def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample | None]:
     if format not in (None, *FORMATS):
         raise ProposalError(f"--format must be one of {', '.join(FORMATS)}.")
-    listing = listing_of(path)
-    files = [File(file.as_uri(), file.stat().st_size) for file in listing.files[:MAX_FILES]]
+    in_bucket = re.match(r"s3a?:/(/.*)", place)
+    path = Path(in_bucket[1]) if in_bucket else _absolute(Path(place).expanduser())
+    listing = bucket_listing(path) if in_bucket else listing_of(path)
+    files = listing.files[:MAX_FILES]
     format = format or format_of(files)
-    proposal = Proposal({"format": format, "path": literal_glob(path)})
+    proposal = Proposal({"format": format, "path": ("s3a:/" if in_bucket else "") + literal_glob(path)})
     say = proposal.reasons.append
     if listing.is_recursive:
         proposal.landing["options"] = {"recursiveFileLookup": True}
