@@ -63,6 +63,13 @@ def check_location(lake: Lake) -> None:
         )
 
 
+def profiles_folder(project: Path, given: Path | None) -> Path:
+    """The folder of profiles.yml: the given one, else the project's, else dbt's default."""
+    from dbt.cli.resolvers import default_profiles_dir
+
+    return given or (project if (project / "profiles.yml").is_file() else Path(default_profiles_dir()))
+
+
 def load_credentials(
     project: Path,
     profiles: Path | None,
@@ -73,16 +80,13 @@ def load_credentials(
     """The target that dbt would use, of any type."""
     from argparse import Namespace
 
-    from dbt.cli.resolvers import default_profiles_dir
     from dbt.config.runtime import load_profile
     from dbt.flags import set_from_args
     from dbt_common.context import set_invocation_context
 
-    if profiles is None:
-        profiles = project if (project / "profiles.yml").is_file() else default_profiles_dir()
     # dbt's own commands start with the same setup.
     set_invocation_context(os.environ)
-    set_from_args(Namespace(PROFILES_DIR=str(profiles)), None)
+    set_from_args(Namespace(PROFILES_DIR=str(profiles_folder(project, profiles))), None)
     return load_profile(str(project), variables or {}, profile, target).credentials
 
 

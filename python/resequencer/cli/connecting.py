@@ -1,4 +1,4 @@
-"""Opens the lake for commands that only read. They need no parsed project."""
+"""Opens the lake for commands that only read."""
 
 from __future__ import annotations
 
@@ -7,11 +7,23 @@ import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
 
 from resequencer.cli.arguments import CommandError
 from resequencer.cli.project import prepare_project, require_project
-from resequencer.lake import Lake, lake_of_profile
+from resequencer.lake import lake_of_profile
+from resequencer.relations import Relations, named_by_dbt
 from resequencer.serving import profile_selection, running_server
+
+if TYPE_CHECKING:
+    from pyspark.sql import SparkSession
+
+
+class OpenLake(NamedTuple):
+    """A session, and the names of the models in it."""
+
+    spark: SparkSession
+    relations: Relations
 
 
 def add_profile_options(parser: argparse.ArgumentParser) -> None:
@@ -33,14 +45,15 @@ def profile_arguments(given: argparse.Namespace) -> list[str]:
 
 
 @contextmanager
-def opened_lake(given: argparse.Namespace) -> Iterator[Lake]:
-    """The lake that the options choose. With a running server, dbt is not even imported."""
+def opened_lake(given: argparse.Namespace) -> Iterator[OpenLake]:
+    """The lake that the options choose. With a running server, dbt is rarely imported."""
     require_project()
     server = running_server(Path(os.environ.get("RESEQUENCER_HOME", ".resequencer")))
     with plain_errors():
         if server is None or given.target or given.profiles_dir or server.selection != profile_selection():
             prepare_project(profile_arguments(given))
-            yield lake_of_profile(Path(), given.profiles_dir, given.target)
+            spark, schema = lake_of_profile(Path(), given.profiles_dir, given.target)
+            yield OpenLake(spark, Relations(schema, named_by_dbt(Path(), profile_arguments(given))))
             return
         from pyspark.sql import SparkSession
         from pyspark.sql.connect.client.retries import DefaultPolicy
@@ -49,7 +62,7 @@ def opened_lake(given: argparse.Namespace) -> Iterator[Lake]:
         # pyspark would wait ten minutes for a server that has stopped.
         spark.client.set_retry_policies([DefaultPolicy(max_retries=2)])
         try:
-            yield Lake(spark, server.schema)
+            yield OpenLake(spark, Relations(server.schema, named_by_dbt(Path(), [])))
         finally:
             spark.stop()
 

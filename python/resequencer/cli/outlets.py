@@ -7,8 +7,7 @@ import re
 from typing import TYPE_CHECKING
 
 from resequencer.cli.arguments import CommandError
-from resequencer.cli.connecting import add_profile_options
-from resequencer.lake import Lake
+from resequencer.cli.connecting import OpenLake, add_profile_options
 
 if TYPE_CHECKING:
     from pyspark.sql import Column, DataFrame
@@ -44,20 +43,25 @@ def add_outlet_options(parser: argparse.ArgumentParser) -> None:
     add_profile_options(parser)
 
 
-def table(lake: Lake, name: str) -> DataFrame:
+def table(lake: OpenLake, name: str) -> DataFrame:
     """A public model, by its name with or without the prefix. Raises CommandError if the lake lacks it."""
-    name, schema = name.removeprefix(PREFIX), lake.schema
-    if re.fullmatch(r"\w+", name, re.ASCII) and lake.spark.catalog.tableExists(f"{schema}.{PREFIX}{name}"):
-        return lake.spark.table(f"{schema}.{PREFIX}{name}")
-    has_schema = lake.spark.catalog.databaseExists(schema)
-    listed = lake.spark.sql(f"show tables in {schema} like '{PREFIX}*'").collect() if has_schema else []
+    name, catalog = name.removeprefix(PREFIX), lake.spark.catalog
+    relation = lake.relations[PREFIX + name.lower()]
+    if re.fullmatch(r"\w+", name, re.ASCII) and catalog.tableExists(relation):
+        return lake.spark.table(relation)
+    schema, named = lake.relations.schema, lake.relations.named
+    listed = [model for model in named if model.startswith(PREFIX) and catalog.tableExists(named[model])]
+    if not named and catalog.databaseExists(schema):
+        listed = [
+            row.tableName for row in lake.spark.sql(f"show tables in {schema} like '{PREFIX}*'").collect()
+        ]
     if not listed:
         raise CommandError("The lake has no tables yet. Call resequencer run first.")
-    names = ", ".join(row.tableName.removeprefix(PREFIX) for row in listed)
+    names = ", ".join(model.removeprefix(PREFIX) for model in sorted(listed))
     raise CommandError(f"The lake has no table {name!r}. It has {names}.")
 
 
-def selection(lake: Lake, given: argparse.Namespace) -> tuple[DataFrame, list[Column], list[str]]:
+def selection(lake: OpenLake, given: argparse.Namespace) -> tuple[DataFrame, list[Column], list[str]]:
     """The chosen rows, the order for them, and the chosen columns."""
     from pyspark.sql.functions import col, lit
 

@@ -27,7 +27,7 @@ def _parser() -> Parser:
     parser.add_argument("--project-dir", type=Path, default=Path(), help="dbt project (default: this folder)")
     parser.add_argument("--profiles-dir", type=Path, help="folder of profiles.yml (default: the project)")
     parser.add_argument("--target", help="target in the dbt profile")
-    parser.add_argument("--schema", help="schema of the project's tables (default: from the profile)")
+    parser.add_argument("--schema", help="schema of the project's tables (default: as in dbt)")
     parser.add_argument(
         "command", nargs="+", help="consumer that reads a message per line and writes an outcome per line"
     )
@@ -41,12 +41,14 @@ def main(arguments: Sequence[str] | None = None) -> int:
     # Import dbt and pyspark late. They take seconds, which would delay errors about options.
     from dbt_common.exceptions import DbtBaseException
 
-    from resequencer.lake import lake_of_profile
+    from resequencer.cli.connecting import profile_arguments
+    from resequencer.lake import lake_of_profile, profiles_folder
     from resequencer.processing.consumer import Consumer
     from resequencer.processing.deliveries import Deliveries, Folder, Relation
     from resequencer.processing.errors import ProcessorError
     from resequencer.processing.loop import say, stop_on_signals, work
     from resequencer.processing.processor import Processor
+    from resequencer.relations import named_by_dbt
 
     stop = Event()
     try:
@@ -54,13 +56,18 @@ def main(arguments: Sequence[str] | None = None) -> int:
             Folder(chosen.deliveries_path) if chosen.deliveries_path else Relation(chosen.deliveries_relation)
         )
         spark, schema = lake_of_profile(chosen.project_dir, chosen.profiles_dir, chosen.target)
+        profiles = profiles_folder(chosen.project_dir, chosen.profiles_dir)
+        for_dbt = [f"--profiles-dir={profiles}", *profile_arguments(chosen)]
+        named = {} if chosen.schema else named_by_dbt(chosen.project_dir, for_dbt)
     except (DbtBaseException, ProcessorError) as problem:
         say(problem)
         return 2
     stop_on_signals(stop)
     try:
         with (
-            Processor(spark, deliveries, schema=chosen.schema or schema, name=chosen.name) as processor,
+            Processor(
+                spark, deliveries, schema=chosen.schema or schema, name=chosen.name, relations=named
+            ) as processor,
             Consumer(chosen.command) as consumer,
         ):
             work(

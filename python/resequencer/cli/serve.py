@@ -10,10 +10,11 @@ from contextlib import suppress
 from pathlib import Path
 
 from resequencer.cli.arguments import CommandError, Parser
-from resequencer.cli.connecting import add_profile_options, plain_errors, profile_arguments
+from resequencer.cli.connecting import OpenLake, add_profile_options, plain_errors, profile_arguments
 from resequencer.cli.project import prepare_project
 from resequencer.cli.status import read_status
-from resequencer.lake import Lake, credentials_of_profile
+from resequencer.lake import credentials_of_profile
+from resequencer.relations import Relations
 from resequencer.serving import TOKEN_VARIABLE, Server, announced, profile_selection, running_server
 
 DESCRIPTION = """\
@@ -64,7 +65,7 @@ def _serve(profiles: Path | None, target: str | None) -> None:
     session.make_room_for_long_views(parameters)
     # The first queries are slow. A lake that no run has completed cannot answer them.
     with suppress(CommandError), plain_errors():
-        read_status(Lake(spark, credentials.schema))
+        read_status(OpenLake(spark, Relations(credentials.schema)))
 
     service = spark._jvm.org.apache.spark.sql.connect.service.SparkConnectService
     service.start(spark._jsc.sc())

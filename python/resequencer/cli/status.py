@@ -11,10 +11,9 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from resequencer.cli.arguments import Parser, duration
-from resequencer.cli.connecting import add_profile_options, opened_lake
+from resequencer.cli.connecting import OpenLake, add_profile_options, opened_lake
 from resequencer.cli.outlets import table
 from resequencer.cli.show import cell_text
-from resequencer.lake import Lake
 
 DESCRIPTION = """\
 Show held messages, open gaps, the oldest wait and the last run.
@@ -23,12 +22,12 @@ The exit code is 1 if a wait exceeds --max-wait, and 2 if the lake cannot be rea
 
 _HELD = """
     select reason, count(*) as held, min(struct(unix_micros(arrived_at), ruleset, sequence_id, message_id))
-    from {schema}.resequencer__pending group by reason
+    from {0[resequencer__pending]} group by reason
 """
-_GAPS = "select count(*) from {schema}.resequencer__missing_ranges where status = 'open'"
+_GAPS = "select count(*) from {0[resequencer__missing_ranges]} where status = 'open'"
 _LAST_RUN = """
     select batch.number, unix_micros(batch.last_clock), unix_micros(_metadata.file_modification_time)
-    from {schema}.resequencer__ledger where disposition = 'current'
+    from {0[resequencer__ledger]} where disposition = 'current'
 """
 
 
@@ -51,10 +50,10 @@ def main(arguments: Sequence[str]) -> int:
     return int(status["exceeds_max_wait"])
 
 
-def read_status(lake: Lake) -> dict[str, Any]:
+def read_status(lake: OpenLake) -> dict[str, Any]:
     """Ask the lake for its status."""
     table(lake, "ledger")
-    queries = [query.format(schema=lake.schema) for query in (_HELD, _GAPS, _LAST_RUN)]
+    queries = [query.format(lake.relations) for query in (_HELD, _GAPS, _LAST_RUN)]
     with ThreadPoolExecutor() as pool:
         held, gaps, runs = pool.map(lambda query: lake.spark.sql(query).collect(), queries)
     oldest_wait = last_run = None

@@ -12,6 +12,7 @@ from resequencer.processing.deliveries import Deliveries
 from resequencer.processing.handover import LINE, NEXT
 from resequencer.processing.holding import HeldLeases
 from resequencer.processing.leases import Leases, Session, table
+from resequencer.relations import Relations
 
 
 class Backlog:
@@ -20,14 +21,14 @@ class Backlog:
     def __init__(
         self,
         spark: SparkSession,
-        schema: str,
+        relations: Relations,
         deliveries: Deliveries,
         leases: Leases,
         held: HeldLeases,
         clock: Clock,
     ) -> None:
         self._spark = spark
-        self._schema = schema
+        self._relations = relations
         self._deliveries = deliveries
         self._leases = leases
         self._held = held
@@ -101,7 +102,7 @@ class Backlog:
 
     def _in_line(self) -> DataFrame:
         # The rows of resequencer__handover, without the message contents.
-        return table(self._spark, f"{self._schema}.int_resequencer__in_line")
+        return table(self._spark, self._relations["int_resequencer__in_line"])
 
     def _asked(self, query: str) -> DataFrame:
         """Run a handover query against the reported outcomes."""

@@ -10,6 +10,7 @@ from pyspark.sql import functions as sf
 
 from resequencer.processing.leases import table
 from resequencer.processing.messages import MessageKey, message_key
+from resequencer.relations import Relations
 
 NO_CONTENTS = {"message_type": None, "properties": None, "body": None}
 """The contents of a released message that retention has deleted."""
@@ -18,9 +19,9 @@ NO_CONTENTS = {"message_type": None, "properties": None, "body": None}
 class Contents:
     """The contents of a project's released and held messages."""
 
-    def __init__(self, spark: SparkSession, schema: str) -> None:
+    def __init__(self, spark: SparkSession, relations: Relations) -> None:
         self._spark = spark
-        self._schema = schema
+        self._relations = relations
 
     def read(self, rows: Sequence[Row]) -> dict[MessageKey, dict[str, Any]]:
         """Read the contents of messages, in the output form that their rulesets define."""
@@ -32,7 +33,7 @@ class Contents:
             if some:
                 # Held messages are in the newest batch, which may have changed since.
                 batches = sorted({row["batch_id"] for row in some})
-                wanted = table(self._spark, f"{self._schema}.{name}").where(
+                wanted = table(self._spark, self._relations[name]).where(
                     (sf.col("verdict") == "pending" if some is held else sf.col("batch_id").isin(batches))
                     & sf.col("sequence_id").isin(sorted({row["sequence_id"] for row in some}))
                     & sf.col("release_position").isin(sorted({row["release_position"] for row in some}))

@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 import socket
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from itertools import islice
 from threading import Event
@@ -28,6 +28,7 @@ from resequencer.processing.leases import Change, LeaseLostError, Leases, Sessio
 from resequencer.processing.messages import Message
 from resequencer.processing.outcomes import Outcomes
 from resequencer.processing.reader import MessageReader
+from resequencer.relations import Relations
 
 _PLANS = 12
 """The retry limit when leases change during the search, such as when others take the free sessions first."""
@@ -46,6 +47,7 @@ class Processor:
         *,
         schema: str = "resequencer",
         name: str | None = None,
+        relations: Mapping[str, str] | None = None,
     ) -> None:
         """Create a processor without leases.
 
@@ -54,15 +56,17 @@ class Processor:
             deliveries: the destination of outcomes, as named by `resequencer__deliveries`.
             schema: the schema of the project's tables.
             name: its name in `resequencer__leases`. The default is the host, process id and a random part.
+            relations: the full name of each model that has another schema or an alias.
         """
         self.name = name or f"{socket.gethostname()}-{os.getpid()}-{uuid4().hex[:6]}"
-        leases = Leases(spark, f"{schema}.resequencer__leases", self.name)
+        names = Relations(schema, relations or {})
+        leases = Leases(spark, names["resequencer__leases"], self.name)
         self._clock = Clock(spark)
         self._held = HeldLeases(leases, self.name)
         self._attempts = OpenAttempts()
-        self._backlog = Backlog(spark, schema, deliveries, leases, self._held, self._clock)
+        self._backlog = Backlog(spark, names, deliveries, leases, self._held, self._clock)
         self._reader = MessageReader(
-            self._backlog, Contents(spark, schema), self._held, self._attempts, self._clock
+            self._backlog, Contents(spark, names), self._held, self._attempts, self._clock
         )
         self._outcomes = Outcomes(spark, deliveries, self._held, self._clock, self.name)
         self._search_seconds = 0.0
