@@ -4,9 +4,7 @@
         the group and on what the last batch recorded (docs/advice.md). `order_groups()` returns it while the ledger compiles, and the batch
         records it.
     -#}
-    {%- set advice = adapter.get_relation(database=ledger.database, schema=ledger.schema, identifier='resequencer__bake_time_advice')
-    if ledger and has_mode('auto')
-        else none -%}
+    {%- set advice = _advice_relation(ledger) if ledger and has_mode('auto') else none -%}
     {%- set rows_ = run_query(
         'select ruleset, cast(advised_ms as string) from ' ~ advice ~ ' where advised_ms is not null'
     ).rows if advice is not none else [] -%}
@@ -77,4 +75,21 @@
         {%- do periods.update({name: of_group}) -%}
     {%- endfor -%}
     {%- do return(periods) -%}
+{%- endmacro %}
+
+{% macro _advice_relation(ledger) -%}
+    {#- resequencer__bake_time_advice, or none. An ordinary run disables that model, so it takes the name from `note_advice_relation`. -#}
+    {%- set noted = table_properties(ledger).get('resequencer.advice') -%}
+    {%- do return(adapter.get_relation(*(fromjson(noted) if noted else [ledger.database, ledger.schema, 'resequencer__bake_time_advice']))) -%}
+{%- endmacro %}
+
+{% macro note_advice_relation() -%}
+    {#- Stores the advice's name in a property of the ledger, if it has another schema or an alias (post-hook). -#}
+    {%- set ledger = model_relation('resequencer__ledger') -%}
+    {%- if ledger is not none -%}
+        {%- set name, usual = tojson([this.database, this.schema, this.identifier]), tojson([ledger.database, ledger.schema, model.name]) -%}
+        {%- if table_properties(ledger).get('resequencer.advice', usual) != name -%}
+            {%- do run_query('alter table ' ~ ledger ~ " set tblproperties ('resequencer.advice' = " ~ sql_text(name) ~ ')') -%}
+        {%- endif -%}
+    {%- endif -%}
 {%- endmacro %}

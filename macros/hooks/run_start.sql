@@ -7,10 +7,11 @@
     {%- set ours = [] -%}
     {%- for resource in selected_resources if resource.split('.')[1] == 'resequencer' -%}{%- do ours.append(resource) -%}{%- endfor -%}
     {%- if execute and not ours and flags.WHICH != 'run-operation' -%}{%- do return('') -%}{%- endif -%}
+    {%- do check_spark_version(run_query('select version()').rows[0][0]) if execute -%}
     {%- do validate_settings() -%}
     {%- if execute -%}
         {%- set writes = flags.WHICH in ['run', 'build'] -%}
-        {%- do check_spark_version(run_query('select version()').rows[0][0]) -%}
+        {%- do check_statement_text() if adapter.type() not in ['spark', 'sparksession'] -%}
         {%- do check_file_format() -%}
         {%- do _note_view_settings() -%}
         {%- do tune_spark_for_rows(0) -%}
@@ -31,6 +32,7 @@
             {%- do delete_outdated_set_aside_rows() -%}
         {%- endif -%}
         {%- do create_messagebox() if writes and has_subscriptions() -%}
+        {%- do run_cache().pop('results') if awaits_subscriptions() -%}
     {%- endif -%}
 {%- endmacro %}
 
@@ -73,7 +75,7 @@
 
 {% macro check_arrivals_model() -%}
     {#- For the model that reads the arrivals' table: depends on it, and checks it once this run has built it. -#}
-    {%- do depend_on_table('resequencer__arrivals_relation') -%}
+    {%- do [depend_on_table('resequencer__arrivals_relation'), depend_on_table('resequencer__subscriptions')] -%}
     {%- if execute and is_built_in_this_run(arrivals_table_name()) -%}
         {%- do _check_arrivals(previous_batch(model_relation('resequencer__ledger'))) -%}
     {%- endif -%}
@@ -81,10 +83,20 @@
 
 {% macro check_input_models() -%}
     {#- The same for the tables of outcomes and actions. -#}
+    {%- do depend_on_table('resequencer__subscriptions') -%}
     {%- for input in [settings().deliveries, settings().actions] if input is not none -%}
         {%- do depend_on_table(input.setting) -%}
         {%- do check_input(input) if execute and is_built_in_this_run(input.relation) -%}
     {%- endfor -%}
+{%- endmacro %}
+
+{% macro check_subscriptions_model() -%}
+    {#- The same for the table of subscriptions. -#}
+    {%- do depend_on_table('resequencer__subscriptions') -%}
+    {%- if execute and settings().subscriptions is mapping and is_built_in_this_run(settings().subscriptions.relation) -%}
+        {%- do _check_settings_with_spark() -%}
+        {%- do _check_lake(previous_batch(model_relation('resequencer__ledger')), writes=true) -%}
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro _can_be_checked(table) -%}
@@ -136,10 +148,10 @@
     {%- do run_clock(last) if settings().as_of != 'newest' -%}
     {%- do check_rebuilt_together(model_relation('resequencer__messagebox'), routed_to) if has_subscriptions() and not flags.FULL_REFRESH -%}
     {%- do check_no_table_lost(ledger, last) if last is not none -%}
-    {%- do check_ordered_subscriptions(newest_messagebox_batch(), routed_to) if has_subscriptions() and writes -%}
+    {%- do check_ordered_subscriptions(newest_messagebox_batch(), routed_to) if has_subscriptions() and writes and not awaits_subscriptions() -%}
     {%- if last is not none and not flags.FULL_REFRESH -%}
         {%- do check_stored_columns(last, writes) -%}
-        {%- do check_order_groups(ledger, last) -%}
+        {%- do check_order_groups(ledger, last) if not awaits_subscriptions() -%}
     {%- elif last is not none -%}
         {%- do check_history_is_complete(ledger) -%}
     {%- endif -%}

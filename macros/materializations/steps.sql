@@ -8,9 +8,8 @@
     {%- set steps = _needed_steps() -%}
     {%- set own = run_cache().setdefault('steps', {}).setdefault(model.unique_id, []) -%}
     {%- set suffix = '_' ~ local_md5(invocation_id ~ model.unique_id)[:8] -%}
-    {%- for step in steps -%}
-        {%- set query = simplified_query(modules.re.sub('(__dbt__cte__\\w+)', '\\1' ~ suffix, step.sql)) -%}
-        {%- if loop.last -%}{%- do return(query) -%}{%- endif -%}
+    {%- for step in steps[:-1] -%}
+        {%- set query = _reading_views(step.sql, suffix) -%}
         {%- set view, store_rows = step.name ~ suffix, graph.nodes[step.id].config.meta.get('store_rows') -%}
         {%- if store_rows not in [none, 'always', 'if_shared'] -%}
             {%- do setting_error('meta.store_rows of ' ~ step.id, 'is ' ~ store_rows | tojson, 'use always or if_shared') -%}
@@ -25,6 +24,12 @@
             {%- do run_query('create or replace temporary view ' ~ view ~ ' as ' ~ query) -%}
         {%- endif -%}
     {%- endfor -%}
+    {%- do return(_reading_views(steps[-1].sql, suffix)) -%}
+{%- endmacro %}
+
+{% macro _reading_views(query, suffix) -%}
+    {#- Each view has a suffix, because another model may have the same step in the same session. -#}
+    {%- do return(simplified_query(modules.re.sub('(__dbt__cte__\\w+)', '\\1' ~ suffix, query))) -%}
 {%- endmacro %}
 
 {% macro _needed_steps() -%}

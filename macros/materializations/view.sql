@@ -5,13 +5,12 @@
 {% materialization resequencer_view, default -%}
     {%- set query = modules.re.sub('[(]select [*] from (\\S+) where false limit 0[)](?: _dbt_limit_subq_\\w+)?', '\\1', sql)
         if is_empty_run() else sql -%}
-    {%- do require_spark_conf() -%}
-    {%- set built = create_changed_view(simplified_query(query), keeps_existing=is_empty_run()) -%}
+    {%- set built = create_changed_view(simplified_query(query), keeps_existing=is_empty_run(), prepare=require_spark_conf) -%}
     {%- do release_spark_conf() -%}
     {%- do return(built) -%}
 {%- endmaterialization %}
 
-{% macro create_changed_view(query, keeps_existing=false) -%}
+{% macro create_changed_view(query, keeps_existing=false, prepare=none) -%}
     {#-
         A view property stores a hash of the definition. The hash covers only the names of tables, so it misses a change in the result of
         `select *`. The bundled adapter calls this macro for users' views, so it calls others by their full names.
@@ -23,6 +22,7 @@
     {%- if existing is not none and (keeps_existing or (may_stay and resequencer._stored_definition(existing) == definition)) -%}
         {%- call noop_statement('main', 'UNCHANGED') -%}{{ query }}{%- endcall -%}
     {%- else -%}
+        {%- do prepare() if prepare -%}
         {%- do get_assert_columns_equivalent(query) if config.get('contract').enforced -%}
         {%- do adapter.drop_relation(existing) if existing is not none and not existing.is_view -%}
         {%- call statement('main') -%}

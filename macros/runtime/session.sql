@@ -35,12 +35,12 @@
 {% macro tune_spark_for_steps() -%}
     {#- Tunes the session that writes a batch. dbt may have compiled the steps in another one. -#}
     {%- do tune_spark_for_rows(run_cache().get('row_count', 0)) -%}
-    {%- do override_spark_conf(_ledger_tuning()) if model.name == 'resequencer__ledger' -%}
+    {%- do override_spark_conf(dict(_step_tuning(), **(_ledger_tuning() if model.name == 'resequencer__ledger' else {}))) -%}
 {%- endmacro %}
 
 {% macro restore_tuning() -%}
     {#- Restores the session's own values of the settings that only change the speed. -#}
-    {%- do restore_spark_conf(_interpreting() | list + _tuning(0) | list + _ledger_tuning() | list) if execute -%}
+    {%- do restore_spark_conf(_interpreting() | list + _tuning(0) | list + _step_tuning() | list + _ledger_tuning() | list) if execute -%}
 {%- endmacro %}
 
 {% macro _interpreting() -%}
@@ -53,7 +53,6 @@
         'spark.sql.constraintPropagation.enabled': 'false',
         'spark.sql.optimizer.dynamicPartitionPruning.enabled': 'false',
         'spark.sql.requireAllClusterKeysForCoPartition': 'false',
-        'spark.sql.legacy.storeAnalyzedPlanForView': 'true',
         'spark.sql.shuffle.partitions': 16 + row_count // 30000,
         'spark.sql.adaptive.advisoryPartitionSizeInBytes': '24m',
         'spark.sql.adaptive.coalescePartitions.minPartitionSize': '8m',
@@ -62,6 +61,11 @@
         'spark.sql.ui.explainMode': 'simple',
         'spark.databricks.delta.snapshotPartitions': '1',
     }) -%}
+{%- endmacro %}
+
+{% macro _step_tuning() -%}
+    {#- Each step's view is resolved once, with its `with` clauses as subqueries. Otherwise every reader would resolve and copy it again. -#}
+    {%- do return({'spark.sql.legacy.storeAnalyzedPlanForView': 'true', 'spark.sql.legacy.inlineCTEInCommands': 'true'}) -%}
 {%- endmacro %}
 
 {% macro _ledger_tuning() -%}

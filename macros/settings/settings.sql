@@ -177,13 +177,20 @@
 {% macro subscription_definitions() -%}
     {#-
         The subscriptions as `_subscription_setting` returns them, from any source, or none. A table or files are read once per invocation.
-        They count as empty while dbt parses.
+        They count as empty while dbt parses, and before their model is built.
     -#}
     {%- set subscriptions = _configured_subscriptions() -%}
     {%- if subscriptions is mapping -%}
-        {%- do return(cached('subscription_rows', read_subscriptions, [subscriptions]) if execute else []) -%}
+        {%- set can_be_read = execute and not awaits_subscriptions() -%}
+        {%- do return(cached('subscription_rows', read_subscriptions, [subscriptions]) if can_be_read else []) -%}
     {%- endif -%}
     {%- do return(subscriptions) -%}
+{%- endmacro %}
+
+{% macro awaits_subscriptions() -%}
+    {#- Whether the subscriptions are a model or seed that is not built yet. All models of the package come after it, but the start hook does not. -#}
+    {%- set table = _configured_subscriptions().relation if _configured_subscriptions() is mapping else none -%}
+    {%- do return(is_never_built(table) or (is_built_in_this_run(table) and model.resource_type == 'operation')) -%}
 {%- endmacro %}
 
 {% macro canonical_columns() -%}

@@ -8,12 +8,6 @@
         {%- do return(none) -%}
     {%- endif -%}
     {%- if value is mapping and ('relation' in value or 'path' in value or 'format' in value) -%}
-        {%- if modules.re.search('\\bref\\s*[(]', value.get('relation') | string) -%}
-            {%- do setting_error(
-                setting ~ '.relation', 'has ref(), but a run reads its subscriptions before dbt builds any model',
-                "use the table's name or source(), and build it first"
-            ) -%}
-        {%- endif -%}
         {%- set input = input_setting(setting, value) -%}
         {%- if input.schema is defined and input.schema is not none -%}
             {%- do setting_error(setting ~ '.schema', 'is set', 'remove it, because the files define the columns') -%}

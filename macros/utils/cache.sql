@@ -10,7 +10,7 @@
 
 {% macro cached(name, make, arguments=[]) -%}
     {#- The result of the macro `make`, computed once per command and arguments. A result from dbt's parse is not used in the run. -#}
-    {%- set cache, key = run_cache(), name ~ execute ~ local_md5(arguments | string) -%}
+    {%- set cache, key = run_cache().setdefault('results', {}), name ~ execute ~ local_md5(arguments | string) -%}
     {%- if key not in cache -%}
         {%- do cache.setdefault(key, make(*arguments)) -%}
     {%- endif -%}

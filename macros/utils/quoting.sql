@@ -3,8 +3,9 @@
     {%- if value is none -%}
         {%- do return('cast(null as string)') -%}
     {%- endif -%}
-    {#- Spark replaces ${name} with a setting or an environment variable, even inside a literal. -#}
-    {%- do return("'" ~ (value | string).replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') ~ "'") -%}
+    {#- Spark replaces ${name} with a setting or an environment variable, even inside a literal. dbt-fabricspark removes /* … */. -#}
+    {%- set escaped = (value | string).replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') -%}
+    {%- do return("'" ~ (escaped.replace('/*', '/\\*') if target.type == 'fabricspark' else escaped) ~ "'") -%}
 {%- endmacro %}
 
 {% macro sql_texts(values) -%}

@@ -21,9 +21,9 @@
     {%- set changes = [] -%}
     {%- for key, original in _session_values(names).items() if key.startswith('resequencer.own.') -%}
         {%- set name = key.removeprefix('resequencer.own.') -%}
-        {%- do changes.append([(name, none if original == 'unset' else original), (key, none)]) if names is none or name in names -%}
+        {%- do changes.append([(key, none), (name, none if original == 'unset' else original)]) if names is none or name in names -%}
     {%- endfor -%}
-    {%- do _set_spark_conf(changes, is_required or names is none) -%}
+    {%- do _set_spark_conf(changes, is_required) -%}
 {%- endmacro %}
 
 {% macro spark_conf(name) -%}

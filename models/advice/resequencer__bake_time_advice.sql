@@ -1,4 +1,4 @@
-{{ config(enabled=settings().python_models and settings().advice) }}
+{{ config(post_hook="{{ note_advice_relation() }}", enabled=settings().python_models and settings().advice) }}
 
 with advice as (
 

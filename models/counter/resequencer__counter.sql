@@ -13,6 +13,7 @@
 -#}
 {%- set counter = settings().counter or {'relation': this, 'cursor': 'counting_run', 'by': 'counting_run', 'order_by': '1'} -%}
 {%- do depend_on_table('resequencer__counter') -%}
+{%- do depend_on_table('resequencer__subscriptions') -%}
 {%- set existing = load_relation(this) if execute else none -%}
 {%- set run = next_counting_run(existing) -%}
 {%- do plan_write(run) -%}

@@ -128,5 +128,5 @@ final as (
 
 select * from final
 {% if run.has_table -%}
-{{ concurrent_write_guard("select newest.run_number from " ~ this ~ " as newest where newest.disposition = 'open' and newest.request_id is null", run.number) }}
+{{ concurrent_write_guard("select max(newest.run_number) from " ~ this ~ " as newest where newest.disposition = 'open' and newest.request_id is null", run.number) }}
 {%- endif %}

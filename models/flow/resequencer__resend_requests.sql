@@ -1,3 +1,4 @@
+{%- do depend_on_table('resequencer__subscriptions') -%}
 with requests as (
 
     {% if settings().resend is not none %}

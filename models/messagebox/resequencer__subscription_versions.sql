@@ -12,7 +12,7 @@
     Stores new, changed and removed subscriptions as the next version. A version applies from the previous run's clock, and is overwritten
     if no batch has used it yet.
 -#}
-{%- do depend_on_table('resequencer__subscriptions') -%}
+{%- do check_subscriptions_model() -%}
 {%- set existing = load_relation(this) if execute else none -%}
 {%- set last = newest_messagebox_batch() or {} if execute else {} -%}
 {%- set run = last.get('run', 0) + 1 -%}

@@ -13,6 +13,7 @@
 }}
 
 {#- The table is created empty. Only processors write rows (python/resequencer/processing/leases.py). A run never changes them. -#}
+{%- do depend_on_table('resequencer__subscriptions') -%}
 with final as (
 
     select

@@ -79,12 +79,12 @@
     {#-
         The lowest position that the commits after `version` added to a Delta table of arrivals, from the file statistics in its log.
         OPTIMIZE adds no rows. None if nothing was added or there are no statistics. Statistics cover only the first 32 columns, and are not
-        usable with column mapping.
+        usable with column mapping. Unity Catalog forbids reading the log.
     -#}
     {%- set checked = settings() -%}
     {%- set type = record_fields()[checked.arrivals_cursor] -%}
     {%- set location = run_query('describe detail ' ~ checked.arrivals_relation).columns['location'].values()[0] -%}
-    {%- do return(run_query('
+    {%- set found = query_or_none('
         select cast(min(' ~ cursor_as_bigint('lowest', {'lowest': type}) ~ ") as string)
         from (
             select try_cast(" ~ map_field("from_json(added.stats, 'minValues map<string,string>').minValues",
@@ -97,7 +97,8 @@
             )
             where added.dataChange
         )
-    ").rows[0][0]) -%}
+    ") -%}
+    {%- do return(found[0][0] if found else none) -%}
 {%- endmacro %}
 
 {% macro _late_row_positions(batch) -%}

@@ -11,8 +11,11 @@ from dbt.include import sparksession
 
 __all__ = ["Plugin", "SparksessionAdapter", "SparksessionConnectionManager", "SparksessionCredentials"]
 
-# The patches rely on dbt's internals, so they apply only to the version that tests/unit/test_shortcuts.py checks.
-if version("dbt-core").startswith("1.11.") and os.environ.get("RESEQUENCER_DBT_SHORTCUTS", "").lower() != "false":
+# The patches rely on dbt's internals, so they apply only to the version that they are tested with.
+if (
+    version("dbt-core").startswith("1.11.")
+    and os.environ.get("RESEQUENCER_DBT_SHORTCUTS", "").lower() != "false"
+):
     from dbt.adapters.sparksession.compiling import take_shortcuts
     from dbt.adapters.sparksession.parsing import shorten_parsing
 

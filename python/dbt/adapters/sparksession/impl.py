@@ -90,7 +90,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
 
     @available.parse_none  # type: ignore[untyped-decorator]
     def store_step(self, view: str, query: str, is_lazy: bool) -> None:
-        """Creates a temporary view of a query that is computed once (session.py). Not available over Thrift."""
+        """Creates a temporary view of a query that is computed once (session.py); not over Thrift."""
 
         def make() -> None:
             with self._at_work(query):
@@ -137,7 +137,9 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         logger.debug(f"Without the columns {', '.join(omitted)}:\n{statement[0]}")
         with self._at_work(statement[0]):
             session = spark_session(self.config.credentials.server_side_parameters)
-            overwrite_without(session, statement["table"], statement["condition"], statement["query"], omitted)
+            overwrite_without(
+                session, statement["table"], statement["condition"], statement["query"], omitted
+            )
         return AdapterResponse(_message="OK"), empty_table()  # type: ignore[no-untyped-call]
 
     @available.parse_none  # type: ignore[untyped-decorator]
@@ -197,7 +199,10 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
     @available.parse_none  # type: ignore[untyped-decorator]
     def set_in_session(self, name: str, value: str | None, is_required: bool = True) -> None:
         """Sets a session setting, or unsets it if the value is None. Not available over Thrift."""
-        with self._at_work(f"set {name} = {value}"), nullcontext() if is_required else suppress(PySparkException):
+        with (
+            self._at_work(f"set {name} = {value}"),
+            nullcontext() if is_required else suppress(PySparkException),
+        ):
             if value is None:
                 session_settings().unset(name)
             else:

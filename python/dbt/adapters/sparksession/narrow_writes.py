@@ -15,7 +15,9 @@ REPLACES_PARTITIONS = re.compile(
 )
 
 
-def overwrite_without(session: SparkSession, table: str, condition: str, query: str, omitted: Sequence[str]) -> None:
+def overwrite_without(
+    session: SparkSession, table: str, condition: str, query: str, omitted: Sequence[str]
+) -> None:
     """Replaces the partitions that meet the condition, in one commit. Omitted columns read as null."""
     described = session.sql(f"describe extended {table}").collect()
     location = {row[0]: row[1] for row in described}["Location"]
