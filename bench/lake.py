@@ -104,7 +104,7 @@ def models_made(target: Path) -> tuple[int, int]:
         for result in results
         if result["status"] == "success" and result["unique_id"].startswith("model.")
     ]
-    return len(made) - made.count("view"), made.count("view")
+    return len(made) - made.count("resequencer_view"), made.count("resequencer_view")
 
 
 def seconds(work: Callable[[], object]) -> float:

@@ -47,6 +47,8 @@ PARTS = (
     "sources",
     "targets",
     "releases",
+    "versions",
+    "stock",
     "lint",
 )
 
@@ -86,8 +88,11 @@ def pytest_xdist_make_scheduler(config, log):
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(config, items: list[pytest.Item]) -> None:
     """Mark each test's suite, and put the groups in an order (`--no-loadscope-reorder` keeps it)."""
+    config.all_scenarios = list(
+        dict.fromkeys(mark.args[0] for item in items for mark in item.iter_markers("scenario"))
+    )
     for item in items:
         long = item.get_closest_marker("long")
         if long is not None and long.kwargs.get("part") not in PARTS:

@@ -14,10 +14,7 @@ from tests.support.small_project import small_project
 from tests.support.spark_home import spark_settings
 
 # What Spark computes before the model's own statement.
-ENDLESS_STEP = (
-    f"with s as (\n-- computed once\nselect /*+ repartition(2, n) */ n from ({ENDLESS}))\n"
-    "select n from s union all select n from s"
-)
+ENDLESS_STEP = "{% do adapter.store_step('s', '" + ENDLESS + "', false) %} select n from s"
 
 
 # test_over_connect.py sends SIGTERM to a run in a model's own statement.

@@ -15,6 +15,7 @@ from pathlib import Path
 from threading import Timer
 from typing import Any
 
+import yaml
 from tests.support.java import FEW_ROWS, PLANS_ONCE, SHORT_LIFE
 from tests.support.project import ROOT, Project
 from tests.support.reporting import count_runs
@@ -50,6 +51,30 @@ class ProcessProject:
         """A project on the lake of a Spark Connect server."""
         server = {"RESEQUENCER_TARGET": "connect", "RESEQUENCER_SPARK_REMOTE": remote}
         return cls(schema, landing, {**server, **environment})
+
+    @classmethod
+    def on_stock(
+        cls, home: Path, landing: Path, warehouse: str | None = None, **output: Any
+    ) -> ProcessProject:
+        """A project on stock dbt-spark, with the profile of integration_tests: 2 GB, and only Delta enabled."""
+        profile = yaml.safe_load((ROOT / "integration_tests/profiles.yml").read_text())
+        profile["resequencer"]["outputs"]["stock"]["server_side_parameters"] |= {
+            "spark.sql.warehouse.dir": warehouse or f"{home}/warehouse",
+            "spark.hadoop.javax.jdo.option.ConnectionURL": f"jdbc:derby:;databaseName={home}/metastore;create=true",
+        }
+        profile["resequencer"]["outputs"]["stock"] |= output
+        home.mkdir(exist_ok=True)
+        (home / "profiles.yml").write_text(yaml.safe_dump(profile))
+        java = {
+            "SPARK_LOCAL_IP": "127.0.0.1",
+            "SPARK_SUBMIT_OPTS": f"{SHORT_LIFE} -Dderby.stream.error.file=/dev/null",
+        }
+        return cls(
+            "lake",
+            landing,
+            {"RESEQUENCER_HOME": str(home), "DBT_PROFILES_DIR": str(home), **java},
+            is_tuned=False,
+        )
 
     def start(self, *arguments: str, name: str = "run", **variables: Any) -> subprocess.Popen[str]:
         """Begins a `dbt run`, with target and log folders of this name and a process group of its own."""

@@ -86,13 +86,13 @@ def connect_server(home: Path, memory: str = "1g", **environment: str) -> Iterat
     port = free_port()
     settings = {"spark.sql.catalogImplementation": "hive", "spark.connect.grpc.binding.port": str(port)}
     settings |= {"spark.connect.grpc.binding.address": "127.0.0.1", "spark.driver.memory": memory}
-    with _server(home, _CONNECT_SERVER, port, settings, [], environment) as process:
+    with _server(home, _CONNECT_SERVER, port, spark_settings(home) | settings, [], environment) as process:
         yield Server(f"sc://127.0.0.1:{port}", process.pid, home / "warehouse")
 
 
 @contextmanager
 def thrift_server(home: Path) -> Iterator[Server]:
-    """A Thrift server with a lake of its own, stopped at the end if it still runs then.
+    """A Thrift server with 2 GB, Delta and otherwise Spark's defaults, such as ANSI mode. It is stopped at the end if it still runs then.
 
     Raises:
         RuntimeError: it did not start; with the end of its log.
@@ -100,7 +100,13 @@ def thrift_server(home: Path) -> Iterator[Server]:
     port = free_port()
     bound = {"hive.server2.thrift.port": str(port), "hive.server2.thrift.bind.host": "127.0.0.1"}
     arguments = [part for name, value in bound.items() for part in ("--hiveconf", f"{name}={value}")]
-    with _server(home, _THRIFT_SERVER, port, {}, arguments, {}) as process:
+    kept = ("master", "ConnectionURL", "warehouse.dir", "extensions", "spark_catalog", "ui.enabled")
+    settings = {name: value for name, value in spark_settings(home).items() if name.endswith(kept)}
+    settings |= {
+        "spark.driver.memory": "2g",
+        "spark.driver.extraJavaOptions": f"{COMPILES_ONCE} -Dlog4j2.configurationFile={_LOGGING}",
+    }
+    with _server(home, _THRIFT_SERVER, port, settings, arguments, {}) as process:
         yield Server(str(port), process.pid, home / "warehouse")
 
 
@@ -115,7 +121,7 @@ def _server(
 ) -> "Iterator[subprocess.Popen[bytes]]":
     spark_home = Path(pyspark.__file__).parent
     command = [str(spark_home / "bin" / "spark-submit"), "--class", main]
-    for name, value in (spark_settings(home) | settings).items():
+    for name, value in settings.items():
         command += ["--conf", f"{name}={value}"]
     log = home / "server.log"
     with log.open("wb") as output:
@@ -124,7 +130,9 @@ def _server(
             stdout=output,
             stderr=subprocess.STDOUT,
             cwd=home,
-            env=os.environ | {"SPARK_HOME": str(spark_home), "PYSPARK_PYTHON": sys.executable} | environment,
+            env=os.environ
+            | {"SPARK_HOME": str(spark_home), "PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
+            | environment,
             start_new_session=True,  # a group of its own, which can be stopped whole
         )
     try:

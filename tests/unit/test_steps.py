@@ -6,7 +6,7 @@ import pytest
 from pyspark.sql import SparkSession
 from tests.unit.ledger import spark as spark
 
-from dbt.adapters.sparksession.steps import RESOLVED, computed_once, nest_steps
+from dbt.adapters.sparksession.steps import nest_steps
 
 
 def squeezed(query: str) -> str:
@@ -139,93 +139,11 @@ def test_the_result_is_the_same(spark: SparkSession, query: str) -> None:
     assert sorted(map(tuple, spark.sql(nested).collect())) == sorted(map(tuple, spark.sql(query).collect()))
 
 
-ONCE = "-- computed once\n"
-PLANNED = "-- planned once\n"
-
-
-def test_a_step_of_several_readers_is_computed_once_if_it_says_so() -> None:
-    steps = f"with a as (select 1 as n), b as ({ONCE}select n from a), c as (select n from b union all select n from b)"
-    views, rest = computed_once(f"{steps} select * from c")
-    assert [(name, squeezed(query)) for name, query in views] == [
-        ("b", "-- computed once select n from (select 1 as n) as a")
-    ]
-    assert squeezed(rest) == "select n from b union all select n from b"
-
-
-def test_a_step_that_reads_such_a_step_reads_its_view() -> None:
-    steps = (
-        f"with a as ({ONCE}select 1 as n), b as ({ONCE}select x.n from a as x join a as y using (n)),"
-        " c as (select n from b union all select n from b)"
-    )
-    views, rest = computed_once(f"{steps} select * from c")
-    assert [name for name, _ in views] == ["a", "b"]
-    assert "select 1" not in views[1][1]
-    assert "select 1" not in rest
-
-
-def test_a_step_is_planned_once_however_often_it_is_read() -> None:
-    views, rest = computed_once(f"with a as ({PLANNED}select 1 as n), b as (select n from a) select n from b")
-    assert [name for name, _ in views] == ["a"]
-    assert "select 1" not in rest
-    assert computed_once(f"with a as ({PLANNED}select 1 as n) select 2 as n")[0] == []
-
-
-def test_a_step_with_steps_of_its_own_says_that_it_is_planned_once() -> None:
-    """Without that line its rows would be kept, instead of computed as they are read."""
-    views, _ = computed_once(
-        f"with a as ({PLANNED}with p as (select 1 as n) select n from p) select n from a"
-    )
-    assert views[0][1].startswith(PLANNED)
-
-
-@pytest.mark.parametrize(
-    "query",
-    [
-        # One reader; two, of which nobody reads one; none.
-        f"with a as ({ONCE}select 1 as n) select n from a",
-        f"with a as ({ONCE}select 1 as n), b as (select n from a), c as (select n from a) select n from c",
-        f"with a as ({ONCE}select 1 as n) select 2 as n",
-        # It does not say so; only a text does.
-        "with a as (select 1 as n) select n from a union all select n from a",
-        "with a as (select '-- computed once' as n) select n from a union all select n from a",
-    ],
-)
-def test_other_steps_stay_in_the_query(query: str) -> None:
-    views, rest = computed_once(query)
-    assert (views, squeezed(rest)) == ([], squeezed(nest_steps(query)))
-
-
-@pytest.mark.parametrize("query", QUERIES)
-def test_the_result_of_steps_computed_once_is_the_same(spark: SparkSession, query: str) -> None:
-    views, rest = computed_once(query.replace(" as (select", f" as ({ONCE}select"))
-    for name, step in views:
-        spark.sql(step).localCheckpoint(eager=False).createOrReplaceTempView(name)
-    found = sorted(map(tuple, spark.sql(rest).collect()))
-    for name, _ in views:
-        spark.catalog.dropTempView(name)
-    assert found == sorted(map(tuple, spark.sql(query).collect()))
-
-
 def test_a_long_chain_has_no_with_clause_left(spark: SparkSession) -> None:
     steps = ["s0 as (select 0 as n)"] + [f"s{i} as (select n + 1 as n from s{i - 1})" for i in range(1, 40)]
     nested = nest_steps(f"with {', '.join(steps)} select n from s39")
     assert "with" not in nested
     assert [row.n for row in spark.sql(nested).collect()] == [39]
-
-
-def test_a_long_chain_in_parts_gives_the_same(spark: SparkSession) -> None:
-    """`one` is in every part, and s50, which two read, has a part below it."""
-    steps = ["one as (select 1 as by)", f"s0 as ({ONCE}select 0 as n)"]
-    steps += [f"s{i} as (select n + by as n from s{i - 1} cross join one)" for i in range(1, 80)]
-    query = f"with {', '.join(steps)} select * from s79 cross join s50 cross join s0"
-    views, rest = computed_once(query, in_parts=True)
-    assert sum(step.startswith(RESOLVED) for _, step in views) > 2
-    for name, step in views:
-        spark.sql(step).createOrReplaceTempView(name)
-    assert [tuple(row) for row in spark.sql(rest).collect()] == [(79, 50, 0)]
-    for name, _ in views:
-        spark.catalog.dropTempView(name)
-    assert computed_once(query.replace(ONCE, ""), in_parts=True)[0] == []
 
 
 def test_a_backslash_ends_nothing_in_a_raw_text() -> None:

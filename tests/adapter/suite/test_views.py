@@ -1,5 +1,7 @@
 """A view is created again only where it, or something under it, has changed."""
 
+import shutil
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -24,6 +26,12 @@ class TestViewsThatStandAreLeft:
     @pytest.fixture(scope="class")
     def project_config_update(self) -> dict[str, Any]:
         return {"models": {"test": {"+file_format": "delta", "left": {"+meta": {"leave_unchanged": True}}}}}
+
+    @pytest.fixture(scope="class", autouse=True)
+    def macros_of_the_package(self, project):
+        package = Path(project.project_root, "dbt_packages/resequencer")
+        shutil.copytree(Path(__file__).parents[3] / "macros", package / "macros")
+        (package / "dbt_project.yml").write_text("name: resequencer")
 
     @pytest.fixture(scope="class")
     def models(self) -> dict[str, Any]:

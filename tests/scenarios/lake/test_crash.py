@@ -38,10 +38,10 @@ KINDS = ("long", "short", "delivered")
 # By what dbt prints when they begin, in this order. Clean-up follows every second batch of the ledger.
 PHASES = {
     "start": "Concurrency:",
-    "ingest": "START sql incremental model {schema}.resequencer__arrivals",
-    "ledger": "START sql incremental model {schema}.resequencer__ledger",
+    "ingest": "START sql resequencer_state model {schema}.resequencer__arrivals",
+    "ledger": "START sql resequencer_state model {schema}.resequencer__ledger",
     "clean-up": "delete from {schema}.resequencer__ledger",
-    "outlets": "START sql view model {schema}.resequencer__released",
+    "outlets": "START sql resequencer_view model {schema}.resequencer__released",
 }
 # How long a phase may take of which no run has told yet.
 UNKNOWN_SECONDS = 20.0
@@ -159,7 +159,9 @@ def test_a_run_that_is_killed_while_it_writes_loses_and_doubles_nothing(project,
     victim = ProcessProject.in_lake(tmp_path / "victim", project.landing)
     project.land("a.json", [records.message(number, 0) for number in (2, 1, 4)])
     ledger = victim.warehouse() / "resequencer__ledger"
-    assert kill_while_writing(victim.start(*LEDGER), "incremental model lake.resequencer__ledger", ledger)
+    assert kill_while_writing(
+        victim.start(*LEDGER), "resequencer_state model lake.resequencer__ledger", ledger
+    )
     victim.continue_in(project)
     project.land("b.json", [records.message(3, 1)])
     project.run(*LEDGER)

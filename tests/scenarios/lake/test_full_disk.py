@@ -49,7 +49,7 @@ def test_a_full_disk_is_said_and_nothing_is_lost(project: Project, small_disk: P
     on_disk = ProcessProject.in_lake(small_disk / "lake", project.landing)
     process = on_disk.start(*STORED, as_of=CLOCK)
     # From here on the arrivals can be committed, or not even those; the ledger cannot.
-    wait_for(process, "START sql incremental model")
+    wait_for(process, "START sql resequencer_state model")
     ballast = fill(small_disk)
     output = process.communicate(timeout=600)[0]
     assert process.returncode != 0, output

@@ -3,55 +3,49 @@
 from __future__ import annotations
 
 import pytest
-from py4j.protocol import Py4JJavaError
-from pyspark.errors import PySparkException
-from pyspark.sql import SparkSession
-from tests.support.compiled import CLOCK, compiled
+from tests.support.compiled import CLOCK
 from tests.support.manifests import Edit
 from tests.support.project import Project
 from tests.support.records import message
 
-from dbt.adapters.sparksession.steps import nest_steps
-
 ARRIVALS = ("--select", "resequencer__arrivals")
-LEDGER = ("--select", "+resequencer__ledger")
-
-# Which of the two depends on whether Spark evaluates the guard while it plans or in a task.
-REFUSALS = (PySparkException, Py4JJavaError)
 
 
-def write(project: Project, model: str, statement: str) -> None:
-    """Write it as dbt-spark writes an incremental model."""
-    session = SparkSession.active()
-    session.sql("set spark.sql.sources.partitionOverwriteMode = DYNAMIC")
-    session.sql(f"insert overwrite table {project.schema}.{model} select * from ({nest_steps(statement)})")
+def assert_overtaken(project, model, row):
+    """Another run commits this row just before the model's write."""
+    history = []
 
+    def overtake(event):
+        if f"{model} replace where" in event.info.msg and not history:
+            project.query(f"insert into {{s}}.{model} by name select {row}")
+            history.extend(project.query(f"describe history {{s}}.{model}"))
 
-def assert_refused(project: Project, model: str, statement: str) -> None:
-    before = project.query(f"describe history {{s}}.{model}")
-    with pytest.raises(REFUSALS, match=r"Another run wrote to this table.*run again"):
-        write(project, model, statement)
-    assert project.query(f"describe history {{s}}.{model}") == before
+    project.callbacks = [overtake]
+    assert "Another run wrote to this table" in project.refusal("--select", model, as_of=CLOCK)
+    assert project.query(f"describe history {{s}}.{model}") == history
 
 
 def test_an_overtaken_run_changes_nothing(project: Project) -> None:
-    """The first ingest is overtaken in an empty table. The second, and its batch, in tables with rows."""
-    project.run(*ARRIVALS, as_of=CLOCK)
     project.land("a.json", [message(1, 0)])
-    arrivals = compiled(project, "resequencer__arrivals")
-    project.land("b.json", [message(3, 1)])
-    project.run(*LEDGER, as_of="2026-03-01T10:30:00Z")
-    assert_refused(project, "resequencer__arrivals", arrivals)
+    project.run_for("ledger", as_of="2026-03-01T10:30:00Z")
+    project.land("b.json", [message(2, 31)])
+    assert_overtaken(
+        project, "resequencer__arrivals", "'file' as kind, 2L as ingest_batch, shiftleft(2L, 24) as intake"
+    )
+    assert_overtaken(project, "resequencer__ledger", "'released' as disposition, 2L as batch_group")
 
-    project.land("c.json", [message(2, 31)])
-    arrivals = compiled(project, "resequencer__arrivals")
-    project.run(*ARRIVALS, as_of=CLOCK)
-    ledger = compiled(project, "resequencer__ledger")
-    project.run(*LEDGER, as_of=CLOCK)
-    assert_refused(project, "resequencer__arrivals", arrivals)
-    assert_refused(project, "resequencer__ledger", ledger)
-    decided = "select sequence_number, disposition from {s}.resequencer__ledger where disposition in ('released', 'bypass') order by 1"
-    assert project.query(decided) == [(1, "released"), (2, "released"), (3, "released")]
+
+def test_an_overtaken_empty_batch_deletes_nothing(project: Project) -> None:
+    project.query("create schema {s}")
+    project.query("create view {s}.events as select 1 as id")
+    project.variables["counter"] = {
+        "relation": f"{project.schema}.events",
+        "cursor": "id",
+        "by": "id",
+        "order_by": "id",
+    }
+    project.run_for("counter")
+    assert_overtaken(project, "resequencer__counter", "2 as id, 2L as counting_run")
 
 
 @pytest.mark.long(part="histories")
@@ -60,11 +54,7 @@ def test_overtaken_requests_change_nothing(project: Project) -> None:
     project.variables = {"resend": {}}
     project.land("a.json", [message(1, 0), message(3, 1), message(5, 2)])
     project.run("--select", f"+{requests}", as_of="2026-03-01T10:30:00Z")
-    project.land("b.json", [message(2, 31)])
-    project.run(*ARRIVALS, as_of=CLOCK)
-    statement = compiled(project, requests)
-    project.run("--select", f"+{requests}", as_of=CLOCK)
-    assert_refused(project, requests, statement)
+    assert_overtaken(project, requests, "'open' as disposition, 0L as run_group, 2L as run_number")
 
 
 @pytest.mark.long(part="kills")

@@ -10,7 +10,7 @@ import pytest
 from dbt.adapters.factory import FACTORY
 from dbt_common.exceptions import DbtRuntimeError
 from pyspark.sql import SparkSession
-from tests.support.project import Project
+from tests.support.project import Project, spark_settings
 from tests.support.records import message
 
 from dbt.adapters.sparksession import connections
@@ -18,7 +18,6 @@ from resequencer.lake import Lake, check_location
 from resequencer.processing.errors import ProcessorError
 
 OUTLETS = ("--select", *(f"+resequencer__{name}" for name in ("released", "bypass", "failure", "nohit", "pending")))  # fmt: skip
-ARRIVALS = ("--select", "resequencer__arrivals")
 LATER = "2026-03-01T12:00:00Z"
 OVERWRITE_MODE = "spark.sql.sources.partitionOverwriteMode"
 
@@ -50,10 +49,10 @@ def commits(tables):
     return sorted(tables.glob("*/_delta_log/*.json"))
 
 
-def refusal(project, tables, in_a_run=False):
-    """Why the start hook or a run stops; it must not have written anything."""
+def refusal(project, tables):
+    """Why the start hook stops; it must not have written anything."""
     before = commits(tables)
-    said = project.refusal(*ARRIVALS) if in_a_run else project.start_error()
+    said = project.start_error()
     assert commits(tables) == before
     return said
 
@@ -66,7 +65,8 @@ def test_a_lake_continues_without_its_catalog_and_cleans_up_only_old_files(proje
     left_over.write_text("of a killed run")
     os.utime(left_over, (time.time() - 7200,) * 2)
     project.land("b.json", [message(3, 30), message(1, 31)])
-    with project.heard() as lines:
+    # In this mode, `insert overwrite` would replace the whole table.
+    with project.heard() as lines, spark_settings({OVERWRITE_MODE: "static"}):
         project.run(*OUTLETS, tidy_every=2)
 
     assert project.verdict_counts() == {"released": 4, "bypass/duplicate": 1}
@@ -108,22 +108,6 @@ def test_a_newer_format_is_refused(project, tables):
     project.land("b.json", [message(3, 30)])
     said = refusal(project, tables)
     assert "is stored in format 3, and this release of resequencer reads formats up to 2" in said
-
-
-@pytest.mark.parametrize("after", [f"set {OVERWRITE_MODE} = DYNAMIC", "__dbt_tmp as"])
-def test_an_overwrite_of_the_whole_table_is_refused(project, tables, after):
-    """As a hook in another thread would, this changes the session just after one of the model's statements."""
-    statements = [""]
-
-    def change_mode(event):
-        if event.info.name == "SQLQuery":
-            statements.append(event.data.sql)
-        elif event.info.name == "SQLQueryStatus" and after in statements[-1]:
-            SparkSession.active().conf.set(OVERWRITE_MODE, "static")
-
-    project.callbacks = [change_mode]
-    project.land("b.json", [message(3, 30)])
-    assert f"{OVERWRITE_MODE} is not dynamic" in refusal(project, tables, in_a_run=True)
 
 
 def test_the_adapter_replaces_only_files_that_were_never_committed(project, tables, monkeypatch):

@@ -12,11 +12,9 @@ from typing import Any
 import pytest
 import yaml
 from pyspark.sql import SparkSession
+from tests.support.compiled import ledger_steps
 from tests.support.manifests import Edit
 from tests.support.project import Project, copy_of_project, failure_text
-
-from dbt.adapters.sparksession.session import compute_once, forget
-from dbt.adapters.sparksession.steps import computed_once
 
 EXAMPLES: dict[str, dict[str, Any]] = yaml.safe_load(
     Path(__file__).with_name("ledger_examples.yml").read_text(encoding="utf-8")
@@ -68,18 +66,6 @@ def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return root
 
 
-def compiled_ledger(project: Project) -> str:
-    compiled = project.invoke("compile", "--select", "resequencer__ledger")
-    assert compiled.success, failure_text(compiled)
-    (code,) = (
-        result.node.compiled_code
-        for result in compiled.result.results
-        if result.node.name == "resequencer__ledger"
-    )
-    assert isinstance(code, str)
-    return code
-
-
 def expected_rows(example: dict[str, Any]) -> tuple[list[str], list[dict[str, Any]]]:
     """The columns that are compared, and the rows; a state beside the row that has it."""
     rows: list[dict[str, Any]] = list(csv.DictReader(io.StringIO(example["rows"])))
@@ -126,7 +112,6 @@ def test_a_ledger_is_as_its_example_says(project: Project, root: Path, name: str
     project.variables |= example["settings"]
     made = project.invoke("run-operation", "make_ledger")
     assert made.success, failure_text(made)
-    query = compiled_ledger(project)
     session = SparkSession.active()
     types = {
         f.name: f.dataType.simpleString()
@@ -134,13 +119,8 @@ def test_a_ledger_is_as_its_example_says(project: Project, root: Path, name: str
     }
     columns, rows = expected_rows(example)
     wanted = texts(session, columns, as_relation(columns, rows, types))
-    # As a run has Spark do it, of some 200,000 messages.
-    views, rest = computed_once(query.replace("/*+ repartition(1, ", "/*+ repartition(3, "), in_parts=True)
-    for view, step in views:
-        compute_once(view, step)
-    found = texts(session, columns, rest)
-    forget([view for view, _ in views])
-    assert views
+    with ledger_steps(project, 3) as (_, query):
+        found = texts(session, columns, query)
     missing, unexpected = sorted((wanted - found).elements()), sorted((found - wanted).elements())
     differing = [*(f"missing: {row}" for row in missing), *(f"unexpected: {row}" for row in unexpected)]
     assert not differing, "\n".join(differing)

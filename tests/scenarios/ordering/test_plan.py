@@ -10,11 +10,8 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.support.compiled import CLOCK, compiled
+from tests.support.compiled import CLOCK, compiled, ledger_steps
 from tests.support.project import Project
-
-from dbt.adapters.sparksession.session import compute_once, forget
-from dbt.adapters.sparksession.steps import computed_once
 
 pytestmark = pytest.mark.long(part="variants")
 
@@ -41,15 +38,6 @@ def tree(node: Any) -> Iterator[Any]:
 
 def reads_messages(node: Any) -> bool:
     return any("resequencer__arrivals" in below.nodeName() for below in tree(node))
-
-
-def parts(project: Project) -> tuple[str, str]:
-    """What Spark is asked in a run of some 200,000 messages: the verdicts, up to the fence, and what reads them."""
-    views, rest = computed_once(compiled(project, "resequencer__ledger"))
-    ((name, verdicts),) = views
-    assert name.endswith("int_resequencer__verdicts_with_gaps")
-    assert "/*+ repartition(1, " in verdicts
-    return verdicts.replace("/*+ repartition(1, ", "/*+ repartition(4, "), rest.replace(name, "verdicts")
 
 
 def planned(query: str) -> Any:
@@ -101,16 +89,13 @@ def test_messages_are_spread_once_and_sorted_twice_before_the_fence(
     project.run("--select", "resequencer__arrivals", as_of=CLOCK)
     held = project.query("select 1 from {s}.resequencer__ledger where disposition = 'pending'")
     assert len(held) == (0 if numbers[1] == 2 else 2)
-    verdicts, rest = parts(project)
-    plan = planned(verdicts)
+    with ledger_steps(project, 4, as_of=CLOCK) as (steps, rest):
+        plan, readers = planned(steps["__dbt__cte__int_resequencer__verdicts_with_gaps"]), planned(rest)
     (fence,) = (node for node in tree(plan) if "REPARTITION_BY_NUM" in str(node.toString()).split("\n", 1)[0])
     found = counts(fence.child())
     assert all(1 <= found[name] <= limit for name, limit in LIMITS.items()), f"{found}\n{plan.toString()}"
     assert not spread_again(plan), plan.toString()
 
-    compute_once("verdicts", verdicts)
-    readers = planned(rest)
-    forget(["verdicts"])
     spread = [node for node in tree(readers) if node.nodeName() == "Exchange"]
     assert readers.toString().count("ExistingRDD") > 1
     assert not any("ExistingRDD" in node.toString() for node in spread), readers.toString()

@@ -23,12 +23,12 @@ from tests.support.tables import stored_differences
 SELECTED = ("--select", "+resequencer__messagebox", "+resequencer__ledger")
 # By what dbt prints: where a commit begins, all before it are done. A `backfill` makes a second batch of one run.
 BEGINNINGS = {
-    "A": "START sql incremental model {schema}.resequencer__arrivals",
-    "B": "START sql incremental model {schema}.resequencer__inputs",
-    "C": "START sql incremental model {schema}.resequencer__subscription_versions",
-    "D": "START sql incremental model {schema}.resequencer__messagebox",
-    "D written": "insert overwrite table {schema}.resequencer__messagebox",
-    "E": "START sql incremental model {schema}.resequencer__ledger",
+    "A": "START sql resequencer_state model {schema}.resequencer__arrivals",
+    "B": "START sql resequencer_state model {schema}.resequencer__inputs",
+    "C": "START sql resequencer_state model {schema}.resequencer__subscription_versions",
+    "D": "START sql resequencer_state model {schema}.resequencer__messagebox",
+    "D written": "insert into {schema}.resequencer__messagebox replace where",
+    "E": "START sql resequencer_state model {schema}.resequencer__ledger",
 }
 
 

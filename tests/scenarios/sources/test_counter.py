@@ -110,7 +110,7 @@ def test_a_counter_that_is_killed_gives_no_number_twice(lake: Path, tmp_path: Pa
         loaded += load(tmp_path / "events", number, chance.choices("abcd", k=20))
         for _ in range(2):
             process = victim.start(*COUNTER, **settings)
-            wait_for(process, "START sql incremental model")
+            wait_for(process, "START sql resequencer_state model")
             end = Timer(chance.random() * 20, os.killpg, (process.pid, signal.SIGKILL))
             end.start()
             process.communicate(timeout=600)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
 from tests.support.project import Project
+
+from dbt.adapters.sparksession import SparksessionAdapter
 
 NAMES = ("spark.sql.codegen.wholeStage", "spark.sql.codegen.factoryMode")
 COMPILED = ("true", "FALLBACK")
@@ -59,8 +60,6 @@ def test_after_a_run_the_session_is_as_before(project: Project) -> None:
     optimizer["expression.nestedPruning.enabled"] = "true"
     for name, value in optimizer.items():
         conf.set(f"spark.sql.optimizer.{name}", value)
-    # With actions the ledger's query excludes a rule as well.
-    project.add_inputs("actions")
     project.land("a.json", [{"sequence_id": "s", "sequence_number": 1, "arrived_at": "2026-01-01T00:00:00Z"}])
     project.run("--select", "+resequencer__ledger", as_of="2026-01-02T00:00:00Z")
     found = {name: conf.get(f"spark.sql.optimizer.{name}") for name in optimizer}
@@ -72,28 +71,29 @@ def test_after_a_run_the_session_is_as_before(project: Project) -> None:
     ) == [(1,)]
 
 
-def test_a_setting_is_put_back(project: Project) -> None:
-    """Whether the session has a value or none, and after a run that failed: then it is set twice."""
-    name = "spark.sql.optimizer.excludedRules"
-
-    def called(macro: str, **arguments: Any) -> str | None:
-        text = json.dumps({"name": name, **arguments})
-        assert project.invoke("run-operation", macro, "--args", text).success
-        found: str | None = SparkSession.active().conf.get(name, None)
-        return found
-
-    project.start_spark()
-    # An earlier test's failed run may have left it set.
-    assert called("restore_spark_conf") is None
-    rule = EXCLUDED.replace("Filters", "Project")
-    for own in (None, EXCLUDED):
-        if own is not None:
-            SparkSession.active().conf.set(name, own)
-        for _ in range(2):
-            assert called("override_spark_conf", value=rule, adds=True) == ",".join(filter(None, (own, rule)))
-        for _ in range(2):
-            assert called("restore_spark_conf") == own
-    SparkSession.active().conf.unset(name)
+@pytest.mark.integration
+@pytest.mark.parametrize("own", [None, "7"])
+@pytest.mark.parametrize("by_sql", [False, True])
+def test_a_setting_is_put_back_and_a_refused_one_is_skipped(call_macro, monkeypatch, own, by_sql):
+    name, default = "spark.sql.pivotMaxValues", "spark.sql.sources.bucketing.maxBuckets"
+    with call_macro.connected():
+        monkeypatch.setattr(SparksessionAdapter, "is_over_thrift", lambda _: by_sql)
+        conf = SparkSession.active().conf
+        for one in (name, default) if own else ():
+            conf.set(one, own)
+        # After a run that was interrupted, it is set twice.
+        for value in ("1", "2"):
+            call_macro(
+                "override_spark_conf",
+                values={"spark.executor.memory": "9g", name: value},
+                defaults={default: value},
+            )
+            assert (conf.get(name), conf.get(default)) == (value, own or value)
+        call_macro("restore_spark_conf")
+        assert (conf.get(name, None), conf.get(default, None)) == (own, own)
+        assert not [key for key in conf.getAll if key.startswith("resequencer.own")]
+        conf.unset(name)
+        conf.unset(default)
 
 
 def test_an_estimate_of_records(call_macro: Callable[..., Any]) -> None:

@@ -6,21 +6,18 @@ import os
 import re
 import shutil
 import subprocess
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 import yaml
 from tests.support.java import FEW_ROWS, PLANS_ONCE, SHORT_LIFE
+from tests.support.process import tables_of
 from tests.support.project import ROOT, Project, failure_text
 from tests.support.small_project import run_dbt, run_python
 
 PARTS = ("dbt_project.yml", "models", "macros", "tests/generic", "seeds")
 
-STAGING = """
-select id, 'order-1' as sequence_id, number as sequence_number, concat('body ', number) as body, '2026-01-01T00:00:00Z' as arrived_at
-from values (1, 1), (2, 3), (3, 2) as events (id, number)
-where id <= {{ env_var('EVENTS', '2') }}
-"""
 ACTIONS = "select 'a' as action_id, 'resume' as action, 'orders' as ruleset, 'x' as sequence_id, '2026-01-01T00:00:00Z' as at"
 
 
@@ -43,25 +40,34 @@ def other(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
         ["git", "rev-parse", "HEAD"], cwd=repository, check=True, capture_output=True, text=True
     ).stdout.strip()
     shutil.copytree(
-        ROOT / "integration_tests", root, ignore=shutil.ignore_patterns("target", "logs", "dbt_packages")
+        ROOT / "integration_tests",
+        root,
+        ignore=shutil.ignore_patterns("target", "logs", "dbt_packages", "package-lock.yml"),
     )
     shutil.copy(ROOT / "profiles.yml", root)
     overrides = re.findall(r"```jinja\n(.*?)```", (ROOT / "docs/customizing.md").read_text(), re.DOTALL)
     (root / "macros").mkdir()
     (root / "macros/overrides.sql").write_text("".join(overrides))
-    (root / "models/stg_events.sql").write_text(STAGING)
     (root / "models/stg_actions.sql").write_text(ACTIONS)
+    (root / "seeds/subscribers.csv").write_text("name,match,ordered\norders,all,{}\n")
     packages = {"packages": [{"git": f"file://{repository}", "revision": revision}]}
     (root / "packages.yml").write_text(yaml.safe_dump(packages))
     installed = run_dbt(root, "deps")
     assert installed.returncode == 0, installed.stdout[-3000:] + installed.stderr[-3000:]
-    return Project.in_folder(folder, root=root, profiles=root, stands=True, leaves_out=[])
+    return Project.in_folder(
+        folder,
+        root=root,
+        profiles=root,
+        stands=True,
+        leaves_out=[],
+        variables={"arrivals_relation": None, "arrivals_cursor": None},
+    )
 
 
 @pytest.mark.long(part="targets")
 def test_what_has_nothing_to_do_with_messages_asks_nothing_of_them(other: Project) -> None:
     """It is a process of its own, because Java finds its logging settings from another folder there."""
-    nowhere = "{resequencer__landing: {format: json, path: nowhere}}"
+    nowhere = "{resequencer__arrivals_relation: null, resequencer__arrivals_cursor: null, resequencer__landing: {format: json, path: nowhere}}"
     finished = run_python(
         other.root, "-m", "tests.support.manifests", str(other.saved_manifest()), "build", "-s", "currencies", "--vars", nowhere,
         PYTHONPATH=os.pathsep.join([str(ROOT / "python"), str(ROOT)]), RESEQUENCER_SCHEMA=other.schema,
@@ -82,8 +88,8 @@ def events(project: Project) -> list[str]:
 
 
 def test_an_incremental_model_takes_what_is_new_and_notices_a_rebuild(other: Project) -> None:
-    for path in sorted((other.root / "landing").glob("*.json")):
-        shutil.copy(path, other.landing)
+    first = [record(2, "paid", "2026-01-01T00:00:00Z"), record(1, "created", "2026-01-01T00:00:05Z")]
+    other.land("part-1.json", [*first, {**first[1], "sequence_id": "order-2", "message_id": "b-1"}])
     # With the package's tests, but those that read what is not built.
     built = other.invoke(
         "build", "--select", "+order_events", "resequencer__pending", as_of="2026-01-01T01:00:00Z"
@@ -143,9 +149,9 @@ def record(number: int, body: str, arrived_at: str) -> dict[str, object]:
 def fed(other: Project, tmp_path: Path) -> Project:
     """The other project in an empty schema, with its own model as the input."""
     variables = {
-        "arrivals_relation": "{{ ref('stg_events') }}",
-        "arrivals_cursor": "id",
-        "as_of": "2026-01-01T00:01:00Z",
+        "arrivals_relation": "{{ ref('stg_order_changes') }}",
+        "arrivals_cursor": "load_id",
+        "as_of": "2026-01-01T01:00:00Z",
     }
     return Project.in_folder(tmp_path, root=other.root, profiles=other.root, stands=True, variables=variables)
 
@@ -157,19 +163,68 @@ def children(project: Project, model: str) -> list[str]:
     ]
 
 
-def test_a_model_of_the_project_is_the_input(fed: Project, monkeypatch: pytest.MonkeyPatch) -> None:
+SEEDED = ["order-1/1 created", "order-1/2 paid", "order-2/1 created", "order-2/3 shipped"]
+
+
+def seed(project):
+    seeded = project.invoke("seed")
+    assert seeded.success, failure_text(seeded)
+
+
+def commits(project):
+    return sorted(tables_of(project).glob("resequencer__*/_delta_log/*.json"))
+
+
+def test_a_model_of_the_project_is_the_input(fed: Project) -> None:
     compiled = fed.invoke("compile", "--select", "+resequencer__ledger")
     assert compiled.success, failure_text(compiled)
-    assert children(fed, "stg_events") == ["stg_resequencer__records"]
-    fed.run("--select", "+order_events")
-    assert events(fed) == ["order-1/1 body 1"]
+    assert children(fed, "stg_order_changes") == ["stg_resequencer__records"]
+    seed(fed)
+    fed.run("--empty", "--select", "+order_events")
+    assert events(fed) == []
+    # The views that --empty has made read their real inputs.
+    fed.run("--select", "stg_order_changes", "resequencer__ledger", "order_events")
+    assert events(fed) == SEEDED
 
-    monkeypatch.setenv("EVENTS", "3")
-    assert "--empty would mark new messages as read" in fed.refusal("--empty", "--select", "+order_events")
-    fed.run("--select", "+order_events")
-    assert events(fed) == [f"order-1/{number} body {number}" for number in (1, 2, 3)]
-    assert fed.query("select 1 from {s}.resequencer__ledger where disposition = 'bypass'") == []
+    fed.query(
+        "insert into {s}.stg_order_changes values (7, 'order-2', 4, 'closed', timestamp'2026-01-01 00:40:00')"
+    )
+    before = commits(fed)
+    fed.run("--empty", "--full-refresh", "--select", "+resequencer__released,package:resequencer")
+    assert commits(fed) == before
+    assert len(fed.query("select 1 from {s}.resequencer__released")) == 4
     assert "cannot be read" in fed.refusal("--select", "+stg_resequencer__records", arrivals_cursor="typo")
+
+
+def test_a_deferred_run_reads_the_other_schema_and_never_writes_it(other: Project, tmp_path: Path) -> None:
+    production = Project.in_folder(
+        tmp_path, root=other.root, profiles=other.root, stands=True, variables=other.variables
+    )
+    production.land("a.json", [record(1, "created", "2026-01-01T00:00:00Z")])
+    production.run("--select", "+int_resequencer__routed")
+    production.manifest.write(str(tmp_path / "state/manifest.json"))
+    before = commits(production)
+    trial = replace(production, schema=f"{production.schema}_ci")
+    selected = ("resequencer__ledger", "resequencer__released", "order_events")
+    trial.run("--defer", "--state", str(tmp_path / "state"), "--select", *selected, tidy_every=2, retain="1s")
+    assert events(trial) == ["order-1/1 created"]
+    assert commits(production) == before
+    assert not (tables_of(trial) / "resequencer__arrivals").exists()
+
+
+@pytest.mark.long(part="targets")
+def test_a_seed_holds_the_subscriptions(fed: Project) -> None:
+    fed.variables |= {"rulesets": None, "subscriptions": {"relation": "{{ ref('subscribers') }}"}}
+    for _ in range(2):
+        built = fed.invoke("build", "--select", "+order_events", "--resource-type", "seed", "model")
+        assert built.success, failure_text(built)
+        assert events(fed) == sorted([*SEEDED, "order-2/2 paid"])
+    assert (
+        fed.invoke(
+            "ls", "--resource-type", "model", "--select", "package:resequencer", "--exclude", "subscribers+"
+        ).result
+        == []
+    )
 
 
 @pytest.mark.long(part="targets")
@@ -180,8 +235,9 @@ def test_models_feed_a_cursor_per_partition_and_the_actions(fed: Project) -> Non
     }
     compiled = fed.invoke("compile", "--select", "+resequencer__ledger")
     assert compiled.success, failure_text(compiled)
-    assert children(fed, "stg_events") == ["resequencer__arrivals"]
+    assert children(fed, "stg_order_changes") == ["resequencer__arrivals"]
     assert children(fed, "stg_actions") == ["resequencer__inputs"]
+    seed(fed)
     fed.run("--select", "+order_events")
-    assert events(fed) == ["order-1/1 body 1"]
+    assert events(fed) == SEEDED
     assert fed.query("select record.action_id from {s}.resequencer__inputs") == [("a",)]

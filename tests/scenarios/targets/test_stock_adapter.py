@@ -17,7 +17,9 @@ DBT = """
 import sys
 sys.modules["resequencer"] = sys.modules["dbt.adapters.sparksession"] = None
 from dbt.cli.main import dbtRunner
-sys.exit(not dbtRunner().invoke(sys.argv[1:]).success)
+assert dbtRunner().invoke(sys.argv[1:]).success
+assert spark.conf.get("spark.sql.legacy.inlineCTEInCommands") == "false"
+assert not [name for name in spark.conf.getAll if name.startswith("resequencer.")]
 """
 VIEWS = ("released", "pending")
 
@@ -41,6 +43,11 @@ def test_stock_dbt_spark_gives_what_the_bundled_adapter_gives(project, new_proje
     for number, (records, models, released) in enumerate(runs):
         project.land(f"{number}.json", records)
         project.run("--select", *models)
+        # A killed run has left the first of these. The second may belong to a run at work.
+        for batch in (1, 3) if number else ():
+            stock.query(
+                f"create table {{s}}.resequencer__ledger__step_{batch}_0123abcd_1 (n int) using parquet"
+            )
         count_runs()
         with warm_spark(project) as gateway:
             done = subprocess.run(
@@ -56,3 +63,6 @@ def test_stock_dbt_spark_gives_what_the_bundled_adapter_gives(project, new_proje
         for view in VIEWS:
             assert contents(stock, view) == contents(project, view) != []
     assert stored_differences(SparkSession.active().sql, project.schema, tables_of(stock)) == []
+    assert [one.name for one in tables_of(stock).glob("*__step_*")] == [
+        "resequencer__ledger__step_3_0123abcd_1"
+    ]

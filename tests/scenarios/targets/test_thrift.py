@@ -42,7 +42,7 @@ def test_a_thrift_server_gives_what_an_embedded_spark_gives(
         left = [
             path.name
             for path in (tmp_path / "server" / "warehouse" / "lake.db").iterdir()
-            if "__dbt__cte__" in path.name
+            if "__step_" in path.name
         ]
         assert left == []
 

@@ -1,0 +1,44 @@
+"""What other adapters do to a statement, by their source code, and the names that the commands use."""
+
+import ast
+import re
+import shutil
+from types import SimpleNamespace
+
+import pytest
+import yaml
+from tests.support.project import ROOT
+
+from resequencer.relations import named_by_dbt
+
+
+def test_a_statement_survives_the_python_literal_of_glue(call_macro):
+    query, sent = "select '\\\\d' rlike ''" + "'\\''", []
+    dbt = SimpleNamespace(statement=lambda *_, caller: sent.append(caller()) or "")
+    call_macro("statement", context={"target": {"type": "glue"}, "dbt": dbt}, caller=lambda: query)
+    assert ast.literal_eval("'" * 3 + sent[0] + "'" * 3) == query
+
+
+def test_a_glob_survives_fabrics_removal_of_comments(call_macro):
+    literal = call_macro("sql_text", context={"target": {"type": "fabricspark"}}, value="/in/*/*/a.json")
+    assert re.sub(r"/\*.*?\*/", "", literal).replace("\\*", "*") == "'/in/*/*/a.json'"
+
+
+@pytest.mark.integration
+def test_the_commands_ask_dbt_for_names_only_if_the_project_renames(tmp_path, monkeypatch):
+    package = tmp_path / "dbt_packages/resequencer"
+    (package / "models").mkdir(parents=True)
+    (package / "dbt_project.yml").write_text("name: resequencer")
+    (package / "models/resequencer__released.sql").write_text("select 1")
+    shutil.copy(ROOT / "profiles.yml", tmp_path)
+    monkeypatch.setenv("RESEQUENCER_SCHEMA", "shop")
+    renaming = {"resequencer": {"+schema": "ordering", "resequencer__released": {"+alias": "in_order"}}}
+    for models, named in (({}, {}), (renaming, {"resequencer__released": "shop_ordering.in_order"})):
+        project = {
+            "name": "shop",
+            "profile": "resequencer",
+            "flags": {"send_anonymous_usage_stats": False},
+            "models": models,
+        }
+        (tmp_path / "dbt_project.yml").write_text(yaml.safe_dump(project))
+        assert named_by_dbt(tmp_path, [f"--profiles-dir={tmp_path}"]) == named
