@@ -187,7 +187,7 @@ def keep_news(keep: Callable[[News], None], event: Any) -> None:
 def forget_compiled(manifest: Any) -> None:
     """Clear the compiled SQL of ephemeral models from a manifest. It belongs to the previous run."""
     for node in manifest.nodes.values():
-        if hasattr(node, "extra_ctes_injected"):
+        if node.resource_type != "seed":
             node.compiled, node.compiled_code = False, None
             node.extra_ctes, node.extra_ctes_injected = [], False
 
