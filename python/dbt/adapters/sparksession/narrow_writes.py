@@ -11,7 +11,8 @@ from pyspark.sql import SparkSession
 
 # The statement of the macro insert_batch.
 REPLACES_PARTITIONS = re.compile(
-    r"\s*insert into (?P<table>\S+) replace where (?P<condition>[^\n]*)\n(?P<query>.*)", re.DOTALL
+    r"\s*insert into (?P<table>\S+) replace where (?P<condition>[^\n]*)\n\s*(?P<query>select \* from \(.*)",
+    re.DOTALL,
 )
 
 
