@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 from tests.oracle.examples import TIMES
-from tests.reading.files import file_of, settings_of, taken
+from tests.reading.files import file_of, settings_of
 
 from resequencer.reading.records import records_of
 
@@ -40,11 +40,6 @@ def test_a_truncated_member_keeps_its_first_records():
 @pytest.mark.parametrize("pack", [GZIP, bz2.compress])
 def test_large_and_padded_members_are_whole(pack):
     assert read(pack(TEXT * 40) + bytes(70_000) + pack(b"") + pack(TEXT)) == (LINES * 41, [])
-
-
-def test_a_framed_snappy_file_is_a_failure():
-    _, (record,) = taken(b"\xff\x06\0\0sNaPpY\x01\x07\0\0abcd{}\n", settings_of("json"), name="a.snappy")
-    assert "framed Snappy" in record.fault
 
 
 def test_zeros_in_place_of_the_end_invent_no_record():

@@ -2,8 +2,6 @@
 
 import gzip
 import json
-import zipfile
-from io import BytesIO
 
 import pytest
 from tests.reading.files import fields_of, settings_of, taken
@@ -67,14 +65,6 @@ def test_a_truncated_gzip_file_gives_its_whole_records():
     assert [record.text for record in records] == lines[: len(records)]
     assert 3000 < len(records) < 5000
     assert "its gzip data is truncated" in failure.fault
-
-
-def test_a_workbook_is_one_failure():
-    packed = BytesIO()
-    with zipfile.ZipFile(packed, "w") as archive:
-        archive.writestr("a.csv", HEADER)
-    (failure,) = read(packed.getvalue(), "csv")
-    assert "zip archive" in failure.fault
 
 
 @pytest.mark.parametrize(

@@ -37,7 +37,10 @@ def clean_count(file: File, settings: Settings) -> int | None:
     # Spark goes by a name's ending. Hadoop cannot open a local name with a colon.
     if compression_of(file) != _ENDINGS.get(file.path.suffix) or ":" in file.path.name:
         return None
-    if file.path.suffix.lower() in (".gz", ".gzip", ".bz2") and file.path.suffix not in _ENDINGS:
+    if (
+        file.path.suffix.lower() in (".gz", ".gzip", ".bz2", ".snappy", ".zst", ".zstd")
+        and file.path.suffix not in _ENDINGS
+    ):
         return None
     try:
         count_in: Callable[[bytes, list[bytes]], int]

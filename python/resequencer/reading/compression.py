@@ -1,4 +1,4 @@
-"""Unpacks gzip and bzip2 data, and finds out how much of it can be trusted.
+"""Unpacks compressed data, and finds out how much of it can be trusted.
 
 A member's checksum follows its data. So a reader first measures the intact part, and then reads only that.
 """
@@ -12,7 +12,14 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-_MAGIC = {"gzip": re.compile(rb"\x1f(?:\x8b|\Z)"), "bzip2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)")}
+from resequencer.reading.snappy import FRAMED, OF_JAVA, snappy_blocks
+
+_MAGIC = {
+    "gzip": re.compile(rb"\x1f(?:\x8b|\Z)"),
+    "bzip2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)"),
+    "zstd": re.compile(rb"\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18"),
+    "Snappy": re.compile(FRAMED + b"|" + OF_JAVA),
+}
 _PIECE_SIZE = 1 << 16
 
 
@@ -33,12 +40,15 @@ class Layer:
             yield piece
 
 
-def compression_in(head: bytes) -> str | None:
-    """Return `gzip`, `bzip2` or None, by the first bytes."""
+def compression_in(head: bytes, ending: str = "") -> str | None:
+    """Return the name of a compression or None, by the first bytes and the ending of the file's name."""
+    # Hadoop's container has no signature. It begins with the size of a block.
+    if ending.lower().endswith("snappy") and head < b"\x08":
+        return "Snappy"
     return next((name for name, magic in _MAGIC.items() if magic.match(head)), None)
 
 
-def measure(compression: str, chunks: Callable[[], Iterable[bytes]]) -> Layer:
+def measure(compression: str, chunks: Callable[[], Iterable[bytes]], limit: int) -> Layer:
     """Unpack all data once, to verify its checksums."""
     size = verified = 0
     try:
@@ -47,6 +57,8 @@ def measure(compression: str, chunks: Callable[[], Iterable[bytes]]) -> Layer:
                 verified = size
             else:
                 size += len(piece)
+                if size > limit:
+                    return Layer(compression, 0, too_large(limit))
     except (EOFError, OSError, zlib.error) as error:
         if isinstance(error, EOFError) and not (
             compression == "gzip" and _has_trailer(chunks(), size - verified)
@@ -54,6 +66,12 @@ def measure(compression: str, chunks: Callable[[], Iterable[bytes]]) -> Layer:
             return Layer(compression, size, f"its {compression} data is truncated")
         return Layer(compression, verified, f"its {compression} data is corrupt")
     return Layer(compression, size, None)
+
+
+def too_large(limit: int) -> str:
+    """Return the fault of a file that unpacks to more than the limit."""
+    fix = "raise resequencer__landing.max_unpacked_size, and land it under a new name"
+    return f"it unpacks to more than {limit:,} bytes. Fix: {fix}"
 
 
 def _has_trailer(chunks: Iterable[bytes], size: int) -> bool:
@@ -75,11 +93,28 @@ def _states_size(tail: bytes, size: int) -> bool:
 
 def _pieces(compression: str, chunks: Iterable[bytes]) -> Iterator[bytes | None]:
     """Unpacked bytes, and None after each member whose checksum is right."""
+    if compression == "Snappy":
+        for block in snappy_blocks(chunks):
+            yield from (block, None)
+    elif compression == "zstd":
+        from backports import zstd
+
+        try:
+            yield from _members(zstd.ZstdDecompressor, chunks)
+        except zstd.ZstdError as error:
+            raise OSError(str(error)) from error
+    else:
+        yield from _members(
+            bz2.BZ2Decompressor if compression == "bzip2" else lambda: zlib.decompressobj(31), chunks
+        )
+
+
+def _members(decompressor: Callable[[], Any], chunks: Iterable[bytes]) -> Iterator[bytes | None]:
     member: Any = None
     for data in chunks:
         # Zeros may pad a member.
         while member or (data := data.lstrip(b"\0")):
-            member = member or (zlib.decompressobj(31) if compression == "gzip" else bz2.BZ2Decompressor())
+            member = member or decompressor()
             yield (piece := member.decompress(data, _PIECE_SIZE))
             data = member.unused_data if member.eof else getattr(member, "unconsumed_tail", b"")
             if member.eof:

@@ -19,24 +19,22 @@ from resequencer.reading.compression import Layer, compression_in, measure
 from resequencer.reading.model import Settings
 
 CHUNK_SIZE = 1 << 16
+_LEAST_LIMIT, _LARGEST_RATIO = 1_000_000_000, 200
 UNDECODED = re.compile("[\ud800-\udfff]")
 """Stands in a text for a byte that its encoding does not have."""
 
 FRAMES = {
-    b"\xff\x06\0\0sNaP": "compressed with framed Snappy. Fix: compress it with gzip",
-    b"\x82SNAPPY\0": "compressed with snappy-java. Fix: compress it with gzip",
     b"\x04\x22\x4d\x18": "compressed with framed LZ4. Fix: compress it with gzip",
 }
 """Hadoop's codecs of the same file endings find no data in these formats, and report no error."""
 _NO_TEXT = {
     **FRAMES,
-    b"PK\x03\x04": "a zip archive or an Excel workbook. Fix: unpack it, or save it as CSV",
-    b"\xd0\xcf\x11\xe0": "an Excel workbook or another Office file. Fix: save it as CSV",
+    b"PK\x03\x04": "a zip archive inside another archive or compression. Fix: land it on its own",
+    b"\xd0\xcf\x11\xe0": "an old or encrypted Excel or Office file. Fix: save it as CSV",
     b"\xfd7zXZ\0": "compressed with xz. Fix: compress it with gzip",
     b"7z\xbc\xaf": "a 7z archive. Fix: unpack it",
     b"PAR1\x15": "a Parquet file. Fix: set format: parquet",
     b"Obj\x01": "an Avro file. Fix: set format: avro",
-    b"\x28\xb5\x2f\xfd": "compressed with Zstandard. Fix: compress it with gzip",
 }
 # By the byte order mark, or by the zero bytes of two first characters. UTF-32 begins like UTF-16.
 _ENCODINGS = {
@@ -63,6 +61,12 @@ class File:
     size: int
     content: bytes | None = None
     """The bytes of a file in remote storage, which Spark has fetched."""
+    max_unpacked_size: int | None = None
+
+    @property
+    def limit(self) -> int:
+        """The most bytes that the file may unpack to."""
+        return self.max_unpacked_size or max(_LEAST_LIMIT, _LARGEST_RATIO * self.size)
 
     @property
     def path(self) -> Path:
@@ -96,10 +100,10 @@ class File:
         compression = compression_of(self)
         if compression is None:
             return []
-        outer = measure(compression, self.chunks)
+        outer = measure(compression, self.chunks, self.limit)
         # Firehose may compress what CloudWatch Logs has compressed already.
         if next(outer.unpack(self.chunks()), b"").startswith(b"\x1f\x8b"):
-            return [outer, measure("gzip", lambda: outer.unpack(self.chunks()))]
+            return [outer, measure("gzip", lambda: outer.unpack(self.chunks()), self.limit)]
         return [outer]
 
     def checksum(self) -> int:
@@ -129,8 +133,8 @@ class _Listed(io.RawIOBase):
 
 
 def compression_of(file: File) -> str | None:
-    """Return `gzip`, `bzip2` or None, by the file's first bytes."""
-    return compression_in(file.head())
+    """Return the name of the file's compression, or None."""
+    return compression_in(file.head(), file.path.suffix)
 
 
 def unpacked(file: File, twice: bool = False) -> Iterator[bytes]:
@@ -158,7 +162,11 @@ def encoding_of(head: bytes, settings: Settings) -> str:
 
 def decoded(file: File, settings: Settings) -> Iterator[str]:
     """Yield the text in chunks that are not empty, without a byte order mark."""
-    chunks = unpacked(file, twice=True)
+    return text_of(unpacked(file, twice=True), settings)
+
+
+def text_of(chunks: Iterator[bytes], settings: Settings) -> Iterator[str]:
+    """Decode unpacked bytes."""
     head = next(chunks, b"")
     while len(head) < 8 and (more := next(chunks, None)):
         head += more

@@ -41,6 +41,8 @@ class Layout:
     """Why no line can be read."""
     records_above: Sequence[Row] = ()
     """The rows above the header that are no titles."""
+    usual_width: int = 0
+    """The commonest number of cells in the first rows. A wider row has a stray separator."""
 
     def widths(self, settings: Settings) -> tuple[int, int]:
         """The least and the most cells of a row, without empty ones at its end.

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain, islice
 from json.encoder import encode_basestring as quoted
+from statistics import multimode
 
 from resequencer.reading.content import BrokenFileError
 from resequencer.reading.csv_headers import LaterHeaders
@@ -39,7 +40,9 @@ def csv_records(chunks: Iterable[str], settings: Settings, escape: str | None = 
         if len(text) > settings.max_record_size:
             yield too_long(text, line, settings)._replace(is_open=is_open)
             continue
-        if not fault and (len(cells) < least or any(cells[most:])):
+        if not fault and (
+            len(cells) < least or any(cells[most:]) or len(cells) > max(most, layout.usual_width)
+        ):
             fault = _width_fault(len(cells), most, layout)
         if fault or layout.fault:
             fault = f"the record cannot be read as csv: {layout.fault or fault}"
@@ -99,7 +102,11 @@ def layout_and_lines(chunks: Iterable[str], settings: Settings) -> tuple[Layout,
     except BrokenFileError as error:
         lines = _raising(error)
     layout = layout_of(head, settings)
-    return layout, chain(head[layout.first_line - 1 :], lines)
+    below = head[layout.first_line - 1 :]
+    rows = rows_of(iter(below), layout.dialect, settings.max_record_size)
+    least, _ = layout.widths(settings)
+    widths = [len(row.cells) for row in rows if len(row.cells) >= least and any(row.cells) and not row.fault]
+    return replace(layout, usual_width=min(multimode(widths), default=len(layout.names))), chain(below, lines)
 
 
 def _raising(error: Exception) -> Iterator[Line]:

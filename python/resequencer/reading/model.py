@@ -36,6 +36,7 @@ class Settings:
     max_record_size: int = MAX_RECORD_SIZE
     follows: bool = True
     """A file that grows is read again, so an unfinished record can wait."""
+    max_unpacked_size: int | None = None
 
     def option(self, *names: str) -> str | None:
         """Return the first of these options that is set."""
@@ -59,6 +60,8 @@ class Record(NamedTuple):
     """If false, the record is a failure. Otherwise Spark, which is more lenient, may still decode it."""
     is_open: bool = False
     """No line end follows it, so the writer may not have finished it."""
+    member: str = ""
+    """Its file within an archive."""
 
 
 def too_long(text: str, line: int, settings: Settings) -> Record:

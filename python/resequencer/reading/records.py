@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from urllib.parse import unquote
 
-from resequencer.reading.content import UNDECODED, BrokenFileError, File, decoded
+from resequencer.reading.archives import texts_of
+from resequencer.reading.content import UNDECODED, BrokenFileError, File
 from resequencer.reading.csv_records import csv_records
 from resequencer.reading.json_records import json_records
 from resequencer.reading.lines import text_records
 from resequencer.reading.model import Record, Settings
 
 BROKEN = "the file cannot be read to its end"
+_FAULTS_NAMED = 20
 
 
 def records_of(file: File, settings: Settings, escape: str | None = None) -> Iterator[Record]:
@@ -20,21 +22,37 @@ def records_of(file: File, settings: Settings, escape: str | None = None) -> Ite
     Raises:
         StorageError: the storage does not hand out the file.
     """
-    chunks = decoded(file, settings)
+    name, faults = unquote(file.url), []
+    try:
+        for member, chunks in texts_of(file, settings):
+            if not member:
+                yield from _records_in(chunks, name, settings, escape)
+                continue
+            try:
+                for record in _records_in(chunks, f"{name}/{member}", settings, escape):
+                    yield record._replace(is_open=False, member=member)
+            except BrokenFileError as error:
+                faults.append(f"{error} (file {name}/{member})")
+    except BrokenFileError as error:
+        faults.append(f"{error} (file {name})")
+    if faults:
+        more = f"; and {len(faults) - _FAULTS_NAMED} more" if len(faults) > _FAULTS_NAMED else ""
+        yield Record(
+            file.url, fault=f"{BROKEN}: {'; '.join(faults[:_FAULTS_NAMED])}{more}", is_readable=False
+        )
+
+
+def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: str | None) -> Iterator[Record]:
     if settings.format == "csv":
         records = csv_records(chunks, settings, escape)
     else:
         records = (json_records if settings.format == "json" else text_records)(chunks, settings)
-    name = unquote(file.url)
     encoding = settings.option("encoding", "charset") or "UTF-8"
     undecoded = f"the record is not {encoding} text. Fix: set options.encoding, for example to windows-1252"
-    try:
-        for record in records:
-            if not record.text.isascii() and UNDECODED.search(record.text):
-                record = record._replace(json=None, fault=undecoded, is_readable=False)
-            if record.fault:
-                fault = UNDECODED.sub("\ufffd", record.fault)
-                record = record._replace(fault=f"{fault} (file {name}, line {record.line})")
-            yield record
-    except BrokenFileError as error:
-        yield Record(file.url, fault=f"{BROKEN}: {error} (file {name})", is_readable=False)
+    for record in records:
+        if not record.text.isascii() and UNDECODED.search(record.text):
+            record = record._replace(json=None, fault=undecoded, is_readable=False)
+        if record.fault:
+            fault = UNDECODED.sub("\ufffd", record.fault)
+            record = record._replace(fault=f"{fault} (file {name}, line {record.line})")
+        yield record

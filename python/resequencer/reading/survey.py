@@ -13,8 +13,9 @@ from itertools import takewhile
 from typing import Literal
 
 from resequencer.reading import columnar
+from resequencer.reading.archives import is_archive, texts_of
 from resequencer.reading.clean import clean_count
-from resequencer.reading.content import FRAMES, BrokenFileError, File, StorageError, decoded
+from resequencer.reading.content import FRAMES, BrokenFileError, File, StorageError, compression_of, decoded
 from resequencer.reading.csv_records import layout_and_lines
 from resequencer.reading.csv_rows import NO_CLOSING_QUOTE
 from resequencer.reading.model import Record, Settings
@@ -22,7 +23,8 @@ from resequencer.reading.records import BROKEN, records_of
 
 _SETTLE_SECONDS = 2
 _SPARK_PART = re.compile(r"part-\d{5}-(?:tid-\d+-)?[0-9a-f]{8}-")
-_CODECS_OF_SPARK = (".deflate", ".snappy", ".lz4", ".zst", ".zstd")
+_CODECS_OF_SPARK = (".deflate", ".lz4")
+_MEMBERS_NAMED = 1000
 
 
 @dataclass(frozen=True)
@@ -42,6 +44,8 @@ class State:
     """The file ended with a line end when a run read it. So a last line without one is truncated."""
     first_line: int | None = None
     """In a clean file, the line of the first record. Each line below it is a record, too."""
+    members: list[dict[str, int | str]] = field(default_factory=list)
+    """The `name` of each member of an archive, and the `place` of its first record."""
 
 
 @dataclass(frozen=True)
@@ -75,6 +79,7 @@ def survey(file: File, settings: Settings, before: State | None = None, may_wait
     Raises:
         StorageError: the storage does not hand out the file.
     """
+    file = replace(file, max_unpacked_size=settings.max_unpacked_size)
     state = State(file.size, file.checksum())
     is_same = before is not None and (before.size, before.checksum) == (state.size, state.checksum)
     if before is not None and is_same and not before.waits:
@@ -95,6 +100,7 @@ def planned_records(file: File, settings: Settings, plan: Plan) -> Iterator[tupl
     Raises:
         StorageError: the file has changed since the plan was made.
     """
+    file = replace(file, max_unpacked_size=settings.max_unpacked_size)
     for place, record in enumerate(records_of(file, settings, plan.escape)):
         if plan.start <= place < plan.stop or _is_broken(record):
             yield place, record
@@ -107,7 +113,10 @@ def _is_text(file: File, settings: Settings) -> bool:
     has_usual_lines = settings.options.get("linesep", "\n") in ("\n", "\r\n", "\r")
     is_known = settings.format == "text" or (settings.format in ("json", "csv") and has_usual_lines)
     is_for_spark = file.path.suffix.lower() in _CODECS_OF_SPARK and not file.head().startswith(tuple(FRAMES))
-    return is_known and not is_for_spark
+    is_for_python = settings.format in ("json", "csv") and (
+        compression_of(file) in ("zstd", "Snappy") or is_archive(file)
+    )
+    return is_for_python or (is_known and not is_for_spark)
 
 
 def _plan_for_spark(file: File, settings: Settings, state: State) -> Plan:
@@ -124,7 +133,7 @@ def _plan_for_spark(file: File, settings: Settings, state: State) -> Plan:
 
 
 def _plan_if_clean(file: File, settings: Settings, state: State) -> Plan | None:
-    first = next(records_of(file, settings), None)
+    first = None if is_archive(file) else next(records_of(file, settings), None)
     if first is None or (settings.format == "json" and first.json is not None):
         return None
     count = clean_count(file, settings)
@@ -151,6 +160,7 @@ class _Tally:
     """The faults from a quoted cell that is open at the end of the file."""
     has_time: bool = False
     broken: str | None = None
+    members: dict[str, int] = field(default_factory=dict)
     known: int = 0
     """The number of records that earlier runs have loaded."""
 
@@ -165,6 +175,8 @@ def _tally(file: File, settings: Settings, escape: str | None, before: State | N
             if _is_broken(record):
                 tally.broken = record.fault
                 break
+        if record.member:
+            tally.members.setdefault(record.member, place)
         if place < 10 and not tally.has_time:
             tally.has_time = _has_time(record, settings)
         if place == tally.known and expected.get(place) == _checksum(record):
@@ -214,16 +226,26 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
         state, count=tally.finished, open_records=taken_open, waits=waits, ends_its_lines=ends_its_lines
     )
     reader: Literal["python", "nobody"] = "python" if stop > tally.known or tally.broken else "nobody"
-    names = layout_and_lines(decoded(file, settings), settings)[0].names if settings.format == "csv" else ()
+    if len(tally.members) <= _MEMBERS_NAMED and not settings.splits:
+        state = replace(state, members=[{"place": at, "name": name} for name, at in tally.members.items()])
+    names = _column_names(file, settings) if settings.format == "csv" else ()
     plan = Plan(reader, state, tally.known, stop, escape, names=names, has_time=tally.has_time)
     return replace(plan, fault=tally.broken, is_continued=is_continued)
+
+
+def _column_names(file: File, settings: Settings) -> list[str]:
+    names: dict[str, None] = {}
+    with suppress(BrokenFileError):
+        for _, chunks in texts_of(file, settings):
+            names |= dict.fromkeys(layout_and_lines(chunks, settings)[0].names)
+    return list(names)
 
 
 def _may_have_escapes(file: File, settings: Settings) -> bool:
     if settings.format != "csv" or "escape" in settings.options:
         return False
     with suppress(BrokenFileError):
-        return any("\\" in chunk for chunk in decoded(file, settings))
+        return any("\\" in chunk for _, chunks in texts_of(file, settings) for chunk in chunks)
     return False
 
 

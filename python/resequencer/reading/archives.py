@@ -1,0 +1,189 @@
+"""The texts in a file: the members of a zip or tar archive, a workbook's first sheet, or the file itself."""
+
+from __future__ import annotations
+
+import tarfile
+import zipfile
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from functools import partial
+from itertools import chain
+from pathlib import PurePosixPath
+from typing import IO
+from urllib.parse import quote
+
+from resequencer.reading.compression import compression_in, too_large
+from resequencer.reading.content import (
+    CHUNK_SIZE,
+    BrokenFileError,
+    File,
+    StorageError,
+    decoded,
+    text_of,
+    unpacked,
+)
+from resequencer.reading.model import Settings
+from resequencer.reading.streams import stream_of
+from resequencer.reading.workbooks import first_sheet
+
+Text = tuple[str, Iterator[str]]
+"""A member's name and its text. The name is empty for a file that is no archive."""
+_Member = tuple[str, int, Iterator[bytes]]
+
+_ZIP = (b"PK\x03\x04", b"PK\x05\x06")
+_LARGEST_PACKED_MEMBER = 1 << 27
+
+
+def is_archive(file: File) -> bool:
+    """Whether the file is a zip or tar archive, or a workbook."""
+    if file.head().startswith(_ZIP):
+        return True
+    with suppress(BrokenFileError):
+        return _is_tar(stream_of(unpacked(file, twice=True)).read(tarfile.BLOCKSIZE))
+    return False
+
+
+def texts_of(file: File, settings: Settings) -> Iterator[Text]:
+    """Yield each text. Read it before asking for the next. Raises BrokenFileError, as the texts do."""
+    if not is_archive(file):
+        yield "", decoded(file, settings)
+    elif _is_workbook(file):
+        yield "first sheet", _sheet(file, settings)
+    else:
+        budget = _Budget(file.limit)
+        for name, size, chunks in (_zip_members if file.head().startswith(_ZIP) else _tar_members)(file):
+            path = PurePosixPath(name.replace("\\", "/"))
+            if size and not any(part[0] in "_." and part != ".." for part in path.parts):
+                budget.spend(size)
+                yield (
+                    str(path).encode(errors="replace").decode(),
+                    _member_text(path.suffix, size, chunks, settings, budget),
+                )
+
+
+class _Budget:
+    """All members of an archive share one limit."""
+
+    def __init__(self, limit: int) -> None:
+        self.limit = self._left = limit
+
+    def spend(self, size: int) -> None:
+        self._left -= size
+        if self._left < 0:
+            raise BrokenFileError(too_large(self.limit))
+
+
+def _member_text(
+    ending: str, size: int, chunks: Iterator[bytes], settings: Settings, budget: _Budget
+) -> Iterator[str]:
+    head = next(chunks, b"")
+    chunks = chain([head], chunks)
+    if compression_in(head, ending) or head.startswith(_ZIP):
+        # These are read twice, first for their checksums, so their packed bytes are held in memory.
+        if size > _LARGEST_PACKED_MEMBER:
+            raise BrokenFileError("it is compressed, and larger than 128 MiB. Fix: land it on its own")
+        inner = File(f"file:/member{quote(ending, errors='replace')}", size, b"".join(chunks), budget.limit)
+        if _is_workbook(inner):
+            yield from _sheet(inner, settings)
+            return
+        for layer in inner.layers:
+            budget.spend(budget.limit if layer.fault == too_large(budget.limit) else layer.intact_size)
+        chunks = unpacked(inner, twice=True)
+        head = next(chunks, b"")
+        chunks = chain([head], chunks)
+    if _is_tar(head):
+        raise BrokenFileError("it is a tar archive inside another archive. Fix: land it on its own")
+    yield from text_of(chunks, settings)
+
+
+def _is_tar(head: bytes) -> bool:
+    try:
+        tarfile.TarInfo.frombuf(head[: tarfile.BLOCKSIZE], "utf-8", "replace")
+    except tarfile.HeaderError:
+        return head[257:265] in (tarfile.POSIX_MAGIC, tarfile.GNU_MAGIC)
+    return True
+
+
+class _StrictHeader(tarfile.TarInfo):
+    """tarfile takes a damaged header for padding, or for the end of the archive."""
+
+    @classmethod
+    def fromtarfile(cls, archive: tarfile.TarFile) -> _StrictHeader:
+        try:
+            return super().fromtarfile(archive)
+        except tarfile.HeaderError as error:
+            if type(error).__name__ in ("EOFHeaderError", "EmptyHeaderError"):
+                raise
+            raise tarfile.ReadError(str(error)) from error
+
+
+def _tar_members(file: File) -> Iterator[_Member]:
+    stream = stream_of(unpacked(file, twice=True))
+    with (
+        _reading("tar archive"),
+        tarfile.open(fileobj=stream, mode="r|", tarinfo=_StrictHeader, ignore_zeros=True) as archive,
+    ):
+        for member in archive:
+            if member.size < 0:
+                raise tarfile.ReadError("a size is negative")
+            if member.isfile() and (content := archive.extractfile(member)):
+                yield member.name, member.size, _chunks(content, "tar archive")
+
+
+def _zip_members(file: File) -> Iterator[_Member]:
+    with _opened_zip(file) as archive:
+        for member in archive.infolist():
+            yield member.filename, member.file_size, _verified(archive, member)
+
+
+def _verified(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> Iterator[bytes]:
+    """A member's checksum is compared at its end, so it is read twice."""
+    if member.flag_bits & 1:
+        raise BrokenFileError("it is encrypted. Fix: pack it without a password")
+    with _reading("zip archive"):
+        if sum(map(len, _chunks(archive.open(member), "zip archive"))) != member.file_size:
+            raise zipfile.BadZipFile("a size is wrong")
+        yield from _chunks(archive.open(member), "zip archive")
+
+
+@contextmanager
+def _opened_zip(file: File) -> Iterator[zipfile.ZipFile]:
+    with file.opened() as stream, _reading("zip archive"), zipfile.ZipFile(stream) as archive:
+        if sum(member.file_size for member in archive.infolist()) > file.limit:
+            raise BrokenFileError(too_large(file.limit))
+        yield archive
+
+
+def _is_workbook(file: File) -> bool:
+    if not file.head().startswith(_ZIP):
+        return False
+    with _opened_zip(file) as archive:
+        return "xl/workbook.xml" in archive.namelist()
+
+
+def _sheet(file: File, settings: Settings) -> Iterator[str]:
+    if settings.format == "json":
+        raise BrokenFileError("it is an Excel workbook. Fix: set format: csv")
+    with _opened_zip(file) as archive:
+        if damaged := archive.testzip():
+            raise zipfile.BadZipFile(f"{damaged} is damaged")
+    with file.opened() as stream, _reading("workbook"):
+        yield from first_sheet(stream, settings)
+
+
+def _chunks(stream: IO[bytes], what: str) -> Iterator[bytes]:
+    with _reading(what), stream:
+        yield from iter(partial(stream.read, CHUNK_SIZE), b"")
+
+
+@contextmanager
+def _reading(what: str) -> Iterator[None]:
+    """The libraries raise errors of many types for damaged data."""
+    try:
+        yield
+    except (BrokenFileError, StorageError):
+        raise
+    except Exception as error:
+        raise BrokenFileError(
+            f"the {what} is truncated, corrupt or of an unknown kind ({str(error)[:200]})"
+        ) from error

@@ -1,0 +1,97 @@
+"""zstd, Snappy, zip, tar and workbooks."""
+
+import json
+import random
+from datetime import datetime
+
+import pytest
+from tests.oracle.examples import TIMES
+from tests.reading.files import damaged, fields_of, settings_of, taken
+from tests.support.packing import PACKERS, tarred, workbook, zipped
+
+ROWS = [
+    {"sequence_id": "é", "sequence_number": str(number)}
+    for number in random.Random(0).sample(range(10**6), 100)
+]
+CSV = "sequence_id;sequence_number\n" + "".join(
+    "{sequence_id};{sequence_number}\n".format(**row) for row in ROWS
+)
+LAYOUTS = [
+    ("csv", CSV.encode()),
+    ("csv", CSV.encode("utf-16")),
+    ("json", json.dumps(ROWS, indent=1).encode()),
+    ("json", "".join(map(json.dumps, ROWS)).encode()),
+]
+SHEET = workbook([list(ROWS[0]), *(list(row.values()) for row in ROWS)])
+
+
+def read(data, name="a", format="csv", **fields):
+    return fields_of(taken(data, settings_of(format, **fields), name=name)[1])
+
+
+@pytest.mark.parametrize("name", PACKERS)
+def test_every_layout_is_read(name):
+    for format, data in LAYOUTS:
+        assert read(PACKERS[name](data), name, format) == ROWS
+
+
+@pytest.mark.parametrize("pack", [zipped, tarred])
+def test_each_member_has_its_own_header_and_a_bad_one_spares_the_others(pack):
+    members = {
+        "a.csv": b"sequence_id,body\na,x\nb",
+        "b.7z": b"7z\xbc\xaf",
+        "c.csv": b"body;sequence_id\ny;c",
+        "d.xlsx": SHEET,
+    }
+    first, short, second, *rest, unread = read(pack(members))
+    assert (first, second, rest) == (
+        {"sequence_id": "a", "body": "x"},
+        {"sequence_id": "c", "body": "y"},
+        ROWS,
+    )
+    assert short.endswith("/a/a.csv, line 3)")
+    assert unread.endswith("7z archive. Fix: unpack it (file file:/landing/a/b.7z)")
+
+
+def test_a_sheet_is_read_like_csv():
+    rows = [
+        ["Orders"],
+        [],
+        ["sequence_id", "sequence_number", "arrived_at", "is_last", "body"],
+        ["007", 1.0, datetime(2026, 1, 31, 12), True, 'a,"b"\nc'],
+        ["x", 2],
+    ]
+    assert read(workbook(rows)) == [
+        {
+            "sequence_id": "007",
+            "sequence_number": "1",
+            "arrived_at": "2026-01-31 12:00:00",
+            "is_last": "true",
+            "body": 'a,"b"\nc',
+        },
+        {"sequence_id": "x", "sequence_number": "2"},
+    ]
+
+
+@pytest.mark.parametrize("name", PACKERS)
+def test_the_unpacked_size_is_limited(name):
+    (fault,) = read(PACKERS[name](CSV.encode() * 100), name, max_unpacked_size=50_000)
+    assert "more than 50,000 bytes" in fault
+
+
+@pytest.mark.parametrize("name", [*PACKERS, "a.xlsx"])
+def test_damage_gives_a_failure_and_never_an_error(name):
+    packed, draw = PACKERS[name](CSV.encode()) if name in PACKERS else SHEET, random.Random(1)
+    for _ in range(100 * TIMES):
+        data = damaged(packed, draw)
+        found = read(data, name)
+        # These two containers of Snappy have no checksum. A file that gives no record causes a warning.
+        if found and not name.endswith(".snappy"):
+            assert found == ROWS or any(isinstance(one, str) for one in found)
+
+
+def test_a_row_with_one_more_separator_than_the_others_fails():
+    sound, shifted, _ = read("sequence_id,body,note\na,x,\nb,y,z,\nc,x,\n")
+    assert sound == {"sequence_id": "a", "body": "x"}
+    assert "the row has 4 cells" in shifted
+    assert read("sequence_id,body\na,x,\na,x,\n") == [sound] * 2
