@@ -5,9 +5,12 @@ import json
 from datetime import datetime
 from pathlib import Path
 
+import fastavro
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
+from deltalake import DeltaTable, write_deltalake
+from tests.support.packing import PACKERS, workbook
 
 from resequencer.proposing import ProposalError, propose, sampling
 
@@ -103,7 +106,7 @@ def test_one_sequence(tmp_path):
         (orders(), {"sequence": "cart"}, "Fields: order_id, version, received"),
         (orders(**{"{{ x }}": "a"}), {"sequence": "{{ x }}", "number": "version"}, "template"),
         (orders(), {"format": "parquet"}, "no records that can be read as parquet"),
-        (orders(), {"format": "avro"}, "not sampled"),
+        (orders(), {"format": "avro"}, "no Avro file"),
         ([], {}, "no files"),
     ],
 )
@@ -132,9 +135,39 @@ def test_paths(tmp_path):
         propose(tmp_path / "missing")
 
 
-def test_avro_takes_the_flags(tmp_path):
-    (tmp_path / "a").write_bytes(b"Obj\x01")
-    assert propose(tmp_path, sequence="order_id", number="version", arrived_at="received").columns == COLUMNS
+def test_avro_is_sampled(tmp_path):
+    fields = [{"name": name, "type": ["string", "long"]} for name in orders()[0]]
+    with (tmp_path / "a").open("wb") as file:
+        fastavro.writer(file, {"type": "record", "name": "Order", "fields": fields}, orders(), codec="snappy")
+    assert propose(tmp_path).columns == COLUMNS
+
+
+def test_a_delta_folder_is_a_table(tmp_path):
+    write_deltalake(tmp_path, pa.Table.from_pylist(orders()), partition_by="order_id")
+    DeltaTable(tmp_path).delete("version = 4")
+    proposal = propose(tmp_path)
+    assert (proposal.landing, proposal.columns) == ({"format": "delta", "path": str(tmp_path)}, COLUMNS)
+    assert "9 records" in proposal.reasons[0]
+
+
+@pytest.mark.parametrize("name", [*PACKERS, "a.xlsx"])
+def test_archives_and_workbooks_are_sampled(tmp_path, name):
+    rows = [line.split(",") for line in CSV.splitlines()]
+    (tmp_path / name).write_bytes(PACKERS[name](CSV.encode()) if name in PACKERS else workbook(rows))
+    assert propose(tmp_path).columns["message_id"] == "event_id"
+
+
+def test_a_missing_header_is_named(tmp_path):
+    (tmp_path / "a.csv").write_text("order-1,2,paid\norder-1,1,new\n")
+    with pytest.raises(ProposalError, match="it has no header"):
+        propose(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("time", "pattern"), [("31.01.2026", "d.M.yyyy"), ("1/31/2026 1:05 PM", "M/d/yyyy h:mm[:ss] a")]
+)
+def test_the_only_possible_date_pattern_is_proposed(tmp_path, time, pattern):
+    assert f"'{pattern}X'" in propose(land(tmp_path, orders(received=time))).columns["arrived_at"]
 
 
 def test_the_sample_is_bounded(tmp_path, monkeypatch):

@@ -14,6 +14,7 @@ import yaml
 from resequencer.cli.arguments import CommandError, Parser, duration
 from resequencer.cli.project import VENDORED, bundled_package, link_package
 from resequencer.proposing import ProposalError, propose
+from resequencer.proposing.formats import FORMATS
 from resequencer.settings_schema import schema
 
 DESCRIPTION = """\
@@ -100,7 +101,7 @@ def _parser() -> Parser:
     add("--number", metavar="FIELD", help="a message's number within its sequence")
     add("--arrived-at", metavar="FIELD", help='when a message was received; "" uses the time of its file')
     add("--bake-time", metavar="DURATION", type=_duration_text, help="the longest wait for a missing number")
-    add("--format", choices=("json", "csv", "parquet", "avro"), help="the format of the files")
+    add("--format", choices=FORMATS, help="the format of the files")
     return parser
 
 

@@ -39,6 +39,8 @@ def arrival_of(fields: Sequence[Field], count: int, given: str | None) -> Field 
 
 def time_expression(field: Field) -> str:
     """Return the SQL that reads the field as a time."""
+    if field.pattern:
+        return f"try_to_timestamp(concat({sql_name(*field.path)}, 'Z'), '{field.pattern}X')"
     return _EXPRESSIONS.get(field.unit or "", "{}").format(sql_name(*field.path))
 
 

@@ -12,6 +12,7 @@ from urllib.parse import quote
 
 from resequencer.proposing.listing import Listing, is_visible, listing_among
 from resequencer.proposing.model import ProposalError
+from resequencer.proposing.tables import METADATA
 from resequencer.reading.content import File
 
 
@@ -45,4 +46,7 @@ def bucket_listing(path: Path) -> Listing:
         raise ProposalError(f"s3a:/{path} does not exist.")
     found = [top] if top.is_file else storage.get_file_info(fs.FileSelector(top.path, recursive=True))
     files = [_Object(f"s3a:///{quote(one.path)}", one.size, storage=storage) for one in found if one.size]
-    return listing_among([file for file in files if is_visible(file.path.relative_to(path))], path)
+    metadata = [
+        file for file in files if file.path.parent.parent == path and any(map(file.path.match, METADATA))
+    ]
+    return listing_among([file for file in files if is_visible(file.path.relative_to(path))], path, metadata)

@@ -30,6 +30,13 @@ def add_body(proposal: Proposal, sample: Sample) -> None:
     """Keep the whole record as the body, unless records have their own."""
     with_body = sum("body" in map(str.lower, record) for record in sample.records)
     if 2 * with_body >= len(sample.records) or "body" in map(str.lower, sample.names):
+        packed = [
+            name
+            for name, value in sample.records[0].items()
+            if name.lower() == "body" and isinstance(value, bytes)
+        ]
+        if packed and proposal.landing["format"] == "avro":
+            proposal.columns["body"] = f"cast({packed[0]} as string)"
         proposal.reasons.append("The body is the field body.")
     elif sample.names and not any(map(_is_unusable, sample.names)):
         names = list({name.lower(): sql_name(name) for name in sample.names}.values())

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
+from resequencer.proposing.dates import date_pattern
 from resequencer.proposing.model import ProposalError
 from resequencer.proposing.values import time_unit, whole_number
 from resequencer.reading.model import plain_name
@@ -51,8 +52,15 @@ class Field:
         return found if len(found) >= MOST * len(self.values) else {}
 
     @cached_property
+    def pattern(self) -> str | None:
+        """The pattern that most values need to be read as times."""
+        return date_pattern(list(self.values.values()), MOST)
+
+    @cached_property
     def unit(self) -> str | None:
         """The `time_unit` of most values."""
+        if self.pattern:
+            return "text"
         texts = list(self.values.values())[:: 1 + len(self.values) // 500]
         units = Counter(map(time_unit, texts))
         return next((unit for unit, count in units.items() if count >= MOST * len(texts)), None)

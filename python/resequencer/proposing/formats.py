@@ -6,10 +6,11 @@ import re
 from collections.abc import Sequence
 
 from resequencer.proposing.model import ProposalError
-from resequencer.reading.content import BrokenFileError, File, decoded
+from resequencer.reading.archives import texts_of
+from resequencer.reading.content import BrokenFileError, File
 from resequencer.reading.model import Settings
 
-FORMATS = ("json", "csv", "parquet", "avro")
+FORMATS = ("json", "csv", "parquet", "avro", "delta")
 _MAGIC = {b"PAR1": "parquet", b"Obj\x01": "avro"}
 _JSON_START = re.compile(r'\s*(?:null\s*)*(?:\{\s*["}]|\[\s*(?:[{\]]|null))')
 
@@ -35,8 +36,9 @@ def format_of(files: Sequence[File]) -> str:
 def _format(file: File) -> str | None:
     if binary := _MAGIC.get(file.head()[:4]):
         return binary
-    text = next(decoded(file, Settings("text")), "")
+    starts = ((member, next(chunks, "")) for member, chunks in texts_of(file, Settings("text")))
+    member, text = next(starts, ("", ""))
     if not text.strip():
         return None
-    is_named_json = re.search(r"\.(?:nd)?jsonl?\b", file.path.name.lower())
+    is_named_json = re.search(r"\.(?:nd)?jsonl?\b", (member or file.path.name).lower())
     return "json" if _JSON_START.match(text) or (is_named_json and "{" in text) else "csv"

@@ -14,12 +14,14 @@ from resequencer.reading.lines import lines_of
 def header_names(text: str) -> list[str]:
     """Return the names in the header at the start of a text, or nothing if it has none."""
     lines = list(islice(lines_of([text], len(text)), 2 * HEAD_LINES))
-    headers = []
+    headers, is_split = [], False
     for separator in SEPARATORS:
         rows = rows_of(iter(lines), Dialect(separator), len(text))
         table = [[cell.strip(' \t"') for cell in row.cells] for row in rows]
         headers.append(_header([cells for cells in table if any(cells)]))
-    return max(headers, key=len)
+        is_split = is_split or (bool(table) and len(table[0]) > 1 and not headers[-1])
+    # With a wrong separator, a record looks like a header of one name.
+    return max((names for names in headers if len(names) > is_split), key=len, default=[])
 
 
 def _header(table: list[list[str]]) -> list[str]:

@@ -11,6 +11,7 @@ from itertools import islice
 from pathlib import Path
 
 from resequencer.proposing.model import ProposalError
+from resequencer.proposing.tables import METADATA, DeltaTable, delta_table
 from resequencer.reading.content import File
 
 MAX_LISTED = 20_000
@@ -29,6 +30,7 @@ class Listing:
     """All files are in plain subfolders, so a run needs `recursiveFileLookup`."""
     has_unread: bool = False
     """Plain subfolders have further files."""
+    table: DeltaTable | None = None
 
 
 def listing_of(path: Path) -> Listing:
@@ -41,8 +43,13 @@ def listing_of(path: Path) -> Listing:
         if path.name.startswith(("_", ".")):
             raise ProposalError(f"{path} is hidden, because its name starts with {path.name[0]}. Rename it.")
         return Listing([File(path.as_uri(), path.stat().st_size)])
+    metadata = (file for pattern in METADATA for file in path.glob(pattern))
     found = islice(_visible_files(path), MAX_LISTED)
-    return listing_among([File(file.as_uri(), file.stat().st_size) for file in found], path)
+    return listing_among(
+        [File(file.as_uri(), file.stat().st_size) for file in found],
+        path,
+        [File(file.as_uri(), file.stat().st_size) for file in metadata],
+    )
 
 
 def is_visible(relative: Path) -> bool:
@@ -50,11 +57,15 @@ def is_visible(relative: Path) -> bool:
     return not _SKIPPED.search(relative.name) and not any(part[0] in "_." for part in relative.parts)
 
 
-def listing_among(visible: list[File], path: Path) -> Listing:
+def listing_among(visible: list[File], path: Path, metadata: list[File]) -> Listing:
     """Return those of a folder's files that a run reads."""
     found = sorted(visible, key=lambda file: file.path)
+    if table := delta_table(metadata, path):
+        found = [file for file in found if file.path.suffix == ".parquet" and file.path not in table.removed]
     if not found:
         raise ProposalError(f"{path} has no files to read. Hidden, empty and unfinished files are ignored.")
+    if table:
+        return Listing(found, table=table)
     folders = {file: file.path.parts[len(path.parts) : -1] for file in found}
     depth = 1 if any(names and "=" in names[0] for names in folders.values()) else None
     read = [file for file, names in folders.items() if not names or "=" in "".join(names[:depth])]

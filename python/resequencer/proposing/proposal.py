@@ -36,9 +36,6 @@ def propose(
         proposal, sample = _sampled(str(path), format)
     except (OSError, StorageError) as error:
         raise ProposalError(f"{path} cannot be read: {error}") from error
-    if sample is None:
-        _add_unchecked(proposal, sequence, number, arrived_at)
-        return proposal
     fields, count = fields_of(sample.records), len(sample.records)
     numbering = numbering_of(fields, count, sequence, number)
     _add_numbering(proposal, numbering, is_whole=not sample.is_cut)
@@ -57,14 +54,16 @@ def _absolute(path: Path) -> Path:
     return path.resolve() if path.name in ("", "..") else path.parent.resolve() / path.name
 
 
-def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample | None]:
+def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample]:
     if format not in (None, *FORMATS):
         raise ProposalError(f"--format must be one of {', '.join(FORMATS)}.")
     in_bucket = re.match(r"s3a?:/(/.*)", place)
     path = Path(in_bucket[1]) if in_bucket else _absolute(Path(place).expanduser())
     listing = bucket_listing(path) if in_bucket else listing_of(path)
     files = listing.files[:MAX_FILES]
-    format = format or format_of(files)
+    if format and (format == "delta") != bool(listing.table):
+        raise ProposalError(f"{place} is {'a' if listing.table else 'not a'} Delta table. Remove --format.")
+    format = "delta" if listing.table else format or format_of(files)
     proposal = Proposal({"format": format, "path": ("s3a:/" if in_bucket else "") + literal_glob(path)})
     say = proposal.reasons.append
     if listing.is_recursive:
@@ -72,9 +71,12 @@ def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample | None]:
         say("Subfolders are read, since all files are in them.")
     if listing.has_unread:
         say("Files in subfolders are not read, unless you set the option recursiveFileLookup.")
-    if format == "avro":
-        return proposal, None
     sample = sample_of(files, format, path)
+    if listing.table:
+        names = listing.table.names
+        sample.records = [
+            {names.get(name, name): value for name, value in row.items()} for row in sample.records
+        ]
     sample.is_cut |= len(files) < len(listing.files)
     size = f"{_counted(len(sample.records), 'record')} from {_counted(len(files), 'file')}"
     say(f"The format is {format}, and the sample has {size}.")
@@ -104,26 +106,15 @@ def _add_arrival(proposal: Proposal, field: Field | None) -> None:
     if field is None:
         proposal.columns["arrived_at"] = "_file_modified_at"
         proposal.reasons.append("Without a time field, the time of arrival is the file's modification time.")
+    elif field.pattern:
+        proposal.columns["arrived_at"] = time_expression(field)
+        proposal.reasons.append(f"The time of arrival is {field}, written as {field.pattern}, in UTC.")
     elif field.unit in ("text", None):
         _map(proposal, "arrived_at", field)
         proposal.reasons.append(f"The time of arrival is {field}, in UTC unless it has a zone.")
     else:
         proposal.columns["arrived_at"] = time_expression(field)
         proposal.reasons.append(f"The time of arrival is {field}, in {field.unit} since 1970.")
-
-
-def _add_unchecked(proposal: Proposal, sequence: str | None, number: str | None, time: str | None) -> None:
-    if sequence is None or not number or time is None:
-        raise ProposalError("Avro files are not sampled. Give --sequence, --number and --arrived-at.")
-    proposal.reasons.append("The format is avro, which is not sampled, so the first run checks the fields.")
-    if sequence:
-        _map(proposal, "sequence_id", Field(tuple(sequence.split("."))))
-    else:
-        proposal.ruleset["group_by"] = ""
-    _map(proposal, "sequence_number", Field(tuple(number.split("."))))
-    _add_arrival(proposal, Field(tuple(time.split("."))) if time else None)
-    proposal.columns["body"] = "_raw"
-    proposal.reasons.append("The body is the whole record.")
 
 
 def _map(proposal: Proposal, column: str, field: Field) -> None:

@@ -5,13 +5,15 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import islice
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
 from resequencer.proposing.header import header_names
 from resequencer.proposing.model import ProposalError
-from resequencer.reading.content import CHUNK_SIZE, UNDECODED, BrokenFileError, File, decoded
+from resequencer.reading.archives import texts_of
+from resequencer.reading.content import CHUNK_SIZE, UNDECODED, BrokenFileError, File
 from resequencer.reading.csv_records import csv_records, layout_and_lines
 from resequencer.reading.json_records import json_records
 from resequencer.reading.model import Settings
@@ -38,10 +40,12 @@ def sample_of(files: Sequence[File], format: str, root: Path) -> Sample:
     count, size = MAX_RECORDS // len(files), MAX_CHARACTERS // len(files)
     for file in files:
         try:
-            if format == "parquet":
+            if format in ("parquet", "delta"):
                 _add_parquet(sample, file, count, size, root)
+            elif format == "avro":
+                _add_avro(sample, file, count, root)
             else:
-                _add_text(sample, file, count, size, format)
+                _add_texts(sample, file, count, size, format)
         except (BrokenFileError, NotImplementedError, OSError, ValueError, OverflowError) as error:
             sample.faults.append(f"{file.path.name}: {error}")
     if not sample.records:
@@ -50,10 +54,20 @@ def sample_of(files: Sequence[File], format: str, root: Path) -> Sample:
     return sample
 
 
-def _add_text(sample: Sample, file: File, count: int, size: int, format: str) -> None:
-    chunks = list(_first_chunks(sample, file, size))
+def _add_texts(sample: Sample, file: File, count: int, size: int, format: str) -> None:
+    end = len(sample.records) + count
+    for _, text in texts_of(file, Settings(format)):
+        if size <= 0 or len(sample.records) >= end:
+            sample.is_cut = True
+            return
+        chunks = list(_first_chunks(sample, file, text, size))
+        _add_text(sample, file, chunks, end - len(sample.records), size, format)
+        size -= sum(map(len, chunks))
+
+
+def _add_text(sample: Sample, file: File, chunks: list[str], count: int, size: int, format: str) -> None:
     if format == "csv":
-        names = header_names("".join(chunks[:4]))
+        names = header_names("".join(chunks)[: 4 * CHUNK_SIZE])
         if not names and chunks:
             raise BrokenFileError("it has no header. Fix: add a first line that names the columns")
         settings = Settings(format, mapped=names)
@@ -75,9 +89,9 @@ def _add_text(sample: Sample, file: File, count: int, size: int, format: str) ->
             sample.records.append(json.loads(record.json or record.text, parse_float=str))
 
 
-def _first_chunks(sample: Sample, file: File, size: int) -> Iterator[str]:
+def _first_chunks(sample: Sample, file: File, text: Iterator[str], size: int) -> Iterator[str]:
     try:
-        for chunk in decoded(file, Settings("text")):
+        for chunk in text:
             yield chunk
             size -= len(chunk)
             if size <= 0:
@@ -90,8 +104,7 @@ def _first_chunks(sample: Sample, file: File, size: int) -> Iterator[str]:
 def _add_parquet(sample: Sample, file: File, count: int, size: int, root: Path) -> None:
     import pyarrow.parquet as pq  # slow to import
 
-    folders = (name.split("=", 1) for name in file.path.parts[len(root.parts) : -1] if "=" in name)
-    partitions = {unquote(name): unquote(value) for name, value in folders}
+    partitions = _partitions(file, root)
     with file.opened() as stream:
         for batch in pq.ParquetFile(stream, buffer_size=CHUNK_SIZE).iter_batches(100, use_threads=False):
             if count <= 0 or size <= 0:
@@ -99,3 +112,20 @@ def _add_parquet(sample: Sample, file: File, count: int, size: int, root: Path) 
                 return
             sample.records.extend(partitions | row for row in batch.to_pylist())
             count, size = count - len(batch), size - batch.nbytes
+
+
+def _add_avro(sample: Sample, file: File, count: int, root: Path) -> None:
+    import fastavro
+
+    with file.opened() as stream:
+        try:
+            rows = list(islice(fastavro.reader(stream), count + 1))
+        except Exception as error:
+            raise BrokenFileError(f"it is truncated, or no Avro file ({error})") from error
+    sample.is_cut |= len(rows) > count
+    sample.records.extend(_partitions(file, root) | row for row in rows[:count] if isinstance(row, dict))
+
+
+def _partitions(file: File, root: Path) -> dict[str, str]:
+    folders = (name.split("=", 1) for name in file.path.parts[len(root.parts) : -1] if "=" in name)
+    return {unquote(name): unquote(value) for name, value in folders}
