@@ -10,7 +10,7 @@
             else 'false' -%}
         {%- set counted = run_query(
             'select disposition, batch_group = ' ~ batch.number ~ ' as is_new, reason, count(*) as n, count_if(' ~ is_late
-            ~ ') as late_count,'
+            ~ ') as late_count, count_if(sequence_id <> trim(sequence_id)) as padded_count,'
             ~ ' max(case when ' ~ is_late ~ ' then unix_micros(effective_arrived_at) - unix_micros(arrived_at) end) as late_us from ' ~ this
             ~ " where disposition in ('released', 'bypass', 'failure', 'nohit', 'pending') and not coalesce(is_stand_in, false) and"
             " (batch_group = "
@@ -19,6 +19,7 @@
             ~ ') group by all order by n desc, reason'
         ).rows -%}
         {%- set now = counted | selectattr('is_new') | list -%}
+        {%- do _warn_of_padded_ids(batch) if counted | selectattr('padded_count') | list -%}
         {%- set phrases = [] -%}
         {%- for outlet, what in {
             'released': 'released', 'bypass': 'bypassed', 'failure': 'failed', 'nohit': 'matched no ruleset', 'pending': 'held'
@@ -46,6 +47,20 @@
         {%- do run_cache().update(batch_counts={'batch': batch.number, 'lines': lines}) -%}
         {%- do log_progress('batch ' ~ batch.number ~ ' is committed') -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _warn_of_padded_ids(batch) -%}
+    {#- Warns if sequence ids of this batch, or of open sequences, differ only by surrounding spaces. -#}
+    {%- for row in run_query(
+        'select to_json(sort_array(collect_set(sequence_id))) as ids from ' ~ this ~ ' where batch_group = ' ~ batch.number
+        ~ ' group by order_group, trim(sequence_id) having count(distinct sequence_id) > 1 order by ids limit 1'
+    ).rows -%}
+        {%- do exceptions.warn(
+            'resequencer: The sequence ids ' ~ printable(row[0][1:-1][:200]) ~ ' differ only by surrounding spaces, so they are ordered apart.'
+            ~ ' Fix: set resequencer__columns.sequence_id to trim(' ~ settings().columns.get('sequence_id', 'sequence_id')
+            ~ '), and run once with --full-refresh.'
+        ) -%}
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro log_batch() -%}

@@ -48,7 +48,7 @@
           Delta tables     the version
           other relations  the row count and the highest cursor
     -#}
-    {%- set relation = input.get('relation') -%}
+    {%- set relation = delta_relation(input) if input.get('format') == 'delta' else input.get('relation') -%}
     {%- if relation is none and input.format != 'kafka' -%}
         {%- set place = landing_place(input) -%}
         {%- set marks = listing_rows(

@@ -20,7 +20,7 @@
         {%- do register_stored_tables() if writes -%}
         {%- set unnumbered = check_format() -%}
         {%- set last = previous_batch(model_relation('resequencer__ledger')) -%}
-        {%- do _check_arrivals(last) if _can_be_checked(arrivals_table_name()) -%}
+        {%- do _check_arrivals(last) if _can_be_checked(arrivals_table_name() or settings().landing.relation) -%}
         {%- for input in [settings().deliveries, settings().actions] if input is not none and _can_be_checked(input.relation) -%}
             {%- do check_input(input) -%}
         {%- endfor -%}
@@ -75,8 +75,8 @@
 
 {% macro check_arrivals_model() -%}
     {#- For the model that reads the arrivals' table: depends on it, and checks it once this run has built it. -#}
-    {%- do [depend_on_table('resequencer__arrivals_relation'), depend_on_table('resequencer__subscriptions')] -%}
-    {%- if execute and is_built_in_this_run(arrivals_table_name()) -%}
+    {%- for name in ['arrivals_relation', 'landing', 'subscriptions'] -%}{%- do depend_on_table('resequencer__' ~ name) -%}{%- endfor -%}
+    {%- if execute and is_built_in_this_run(arrivals_table_name() or settings().landing.relation) -%}
         {%- do _check_arrivals(previous_batch(model_relation('resequencer__ledger'))) -%}
     {%- endif -%}
 {%- endmacro %}
@@ -119,13 +119,13 @@
         {%- do check_lookback() -%}
     {%- elif checked.landing.format == 'table' -%}
         {%- do check_partitioned_table(checked.landing) -%}
+    {%- elif checked.landing.format == 'delta' -%}
+        {%- do check_delta_table(checked.landing) -%}
     {%- elif checked.landing.format != 'kafka' -%}
         {%- do check_landing(checked.landing, 'resequencer__arrivals') -%}
         {%- do check_records_expression(checked.landing) -%}
     {%- endif -%}
-    {%- if checked.arrivals_relation is none and checked.landing.schema is not none -%}
-        {%- do check_columns(record_fields()) -%}
-    {%- endif -%}
+    {%- do schema_fields(checked.landing.schema) if checked.arrivals_relation is none and checked.landing.schema is not none -%}
     {%- do check_passthrough() -%}
     {%- do check_position_kind(model_relation('resequencer__ledger'), last) if last is not none -%}
     {%- do check_messagebox(newest_messagebox_batch(), flags.FULL_REFRESH) if has_subscriptions() and flags.WHICH in ['run', 'build'] -%}

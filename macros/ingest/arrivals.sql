@@ -12,13 +12,15 @@
     {%- set newest = max_partition_value(existing, 'ingest_batch') -%}
     {%- if landing.format == 'kafka' -%}
         {%- set files = new_kafka_ranges(existing, landing) -%}
+    {%- elif landing.format == 'delta' -%}
+        {%- set files = new_delta_commits(existing, landing, _ingest_clock() if execute) -%}
     {%- elif landing.format == 'table' -%}
         {%- set files = new_table_ranges(existing, landing, (newest or 0) + 1) -%}
     {%- else -%}
         {%- set files = new_landing_files(existing, landing, 'unix_micros(file_modified_at)') -%}
     {%- endif -%}
     {%- set clock_us = _ingest_clock() if files else 0 -%}
-    {%- if landing.format not in ['kafka', 'table'] -%}
+    {%- if landing.format not in ['kafka', 'table', 'delta'] -%}
         {%- set files = flag_corrupt_files(landing, choose_file_readers(landing, files, existing, clock_us)) -%}
         {%- do remember_new_files(landing, files, (newest or 0) + 1) -%}
         {%- do mark_untimed_files(landing, files) -%}
@@ -26,7 +28,8 @@
     {%- if files and landing.format != 'table' -%}
         {%- do log_progress(
             '{:,} {} to load, {:,} bytes'.format(
-                files | length, 'partitions' if landing.format == 'kafka' else 'files', files | map(attribute='size') | map('int') | sum
+                files | length, {'kafka': 'partitions', 'delta': 'commits'}.get(landing.format, 'files'),
+                files | map(attribute='size') | map('int') | sum
             )
         ) -%}
     {%- endif -%}
@@ -36,7 +39,7 @@
     {#- A record may have a field of its own with the name of a stored time. -#}
     {%- set times = mapped_field_names() | select('in', stored_time_fields()) | reject('in', fields) | list if files else [] -%}
     {%- set may_be_bytes = landing.format == 'avro' and mapped_field_names() and not fields -%}
-    {%- if files and landing.schema is none and (
+    {%- if files and (
         times or may_be_bytes or first_invalid_column(prune_nested_fields(record_fields(fields)), record_fields(fields)) is not none
     ) -%}
         {%- set fields = extend_known_fields(landing, files, fields) -%}
@@ -44,12 +47,30 @@
     {%- endif -%}
     {%- set number = (newest or 0) + 1 -%}
     {%- if execute and (files or number > 1 or not settings().columns) -%}
-        {%- do check_columns(record_fields(fields)) -%}
+        {%- do _check_fields(landing, files, record_fields(fields)) -%}
     {%- endif -%}
     {%- do run_cache().update(
         ingest={'number': number if files else newest, 'has_files': files | length > 0, 'fields': fromjson(fields | tojson)}
     ) if execute -%}
     {%- do return({'number': number, 'files': files, 'fields': fields, 'clock_us': clock_us}) -%}
+{%- endmacro %}
+
+{% macro _check_fields(landing, files, fields) -%}
+    {#- Checks resequencer__columns against the new records. Only fields in use are inferred, so an error looks up the others. -#}
+    {%- set is_invalid = files and first_invalid_column(resolve_field_types(fields), fields) is not none -%}
+    {%- do check_registry_frames(landing, files, is_invalid) if landing.format == 'kafka' -%}
+    {%- set names = [] -%}
+    {%- if is_invalid and landing.format not in ['text', 'table'] -%}
+        {%- set keys, fault = run_query(
+            'select to_json(array_distinct(flatten(collect_list(json_object_keys(make_valid_utf8(coalesce(record_json, raw_record))))))) as keys,'
+            ~ ' if(bool_or(is_readable), null, min(fault)) as fault from (select * from (' ~ landing_records(landing, files) ~ ') limit 1000)'
+        ).rows[0] -%}
+        {%- if fault -%}
+            {%- do setting_error(landing.setting, 'has no readable record to check resequencer__columns against: ' ~ printable(fault), 'resolve that first') -%}
+        {%- endif -%}
+        {%- do names.extend(fromjson(keys)[:100]) -%}
+    {%- endif -%}
+    {%- do check_columns(fields, names) -%}
 {%- endmacro %}
 
 {% macro landing_records(landing, files, with_values=false) -%}
@@ -67,8 +88,10 @@
     {%- set no_line = ', cast(null as bigint) as line' -%}
     {%- if landing.format == 'table' -%}
         {%- do return('select *, ' ~ no_fault ~ no_line ~ ' from (' ~ table_records(landing, files) ~ ') as rows_') -%}
-    {%- elif not files or landing.format in ['kafka', 'parquet', 'avro'] -%}
-        {%- set records = no_records() if not files else kafka_records(landing, files) if landing.format == 'kafka'
+    {%- elif landing.format == 'kafka' -%}
+        {%- do return('select *, fault is null as is_readable' ~ no_line ~ ' from (' ~ kafka_records(landing, files) ~ ') as rows_') -%}
+    {%- elif not files or landing.format in ['delta', 'parquet', 'avro'] -%}
+        {%- set records = no_records() if not files else delta_records(files) if landing.format == 'delta'
             else columnar_records(landing, files, with_values) -%}
         {%- do return('select *, ' ~ no_fault ~ no_line ~ ' from (' ~ records ~ ') as rows_') -%}
     {%- endif -%}

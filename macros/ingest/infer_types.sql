@@ -22,7 +22,9 @@
     {%- if not files or not wanted or landing.format in ['text', 'table'] -%}
         {%- do return({}) -%}
     {%- endif -%}
-    {%- if landing.format == 'csv' -%}
+    {%- if landing.format == 'delta' -%}
+        {%- do return(_fields_by_name(delta_fields(landing), wanted)) -%}
+    {%- elif landing.format == 'csv' -%}
         {%- do return(_fields_by_name(csv_types(landing, files, wanted), wanted)) -%}
     {%- endif -%}
     {%- if landing.format in ['parquet', 'avro'] -%}
@@ -125,7 +127,7 @@
     -#}
     {%- set places, tests = [], [] -%}
     {%- for column in computed_columns() -%}
-        {%- for name in referenced_fields(fields, column) if name not in known -%}
+        {%- for name in referenced_fields(fields, column) if name not in known and landing.format != 'delta' -%}
             {%- for path in nested_paths_of(settings().columns[column], name) if type_at_path(fields[name], path) == 'double' -%}
                 {%- set text = 'get_json_object(value, ' ~ sql_text("$['" ~ ([name] + path) | join("']['") ~ "']") ~ ')' -%}
                 {%- do places.append((name, path)) -%}

@@ -3,7 +3,7 @@
         A condition on batch_id for the outlet rows that an incremental model has not read yet. Other projects call it, so it calls macros
         by their full names.
     -#}
-    {%- if not execute or not is_incremental() -%}
+    {%- if not execute or not is_incremental() or resequencer.is_empty_run() -%}
         {%- do return('true') -%}
     {%- endif -%}
     {%- set newest = run_query('select cast(max(batch_id) as string) from ' ~ this).rows[0][0] -%}

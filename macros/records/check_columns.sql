@@ -1,12 +1,15 @@
-{% macro check_columns(fields) -%}
-    {#- Lets Spark check the expressions of resequencer__columns before anything is written. -#}
+{% macro check_columns(fields, names=[]) -%}
+    {#- Lets Spark check the expressions of resequencer__columns before anything is written. `names` are the fields that an error lists. -#}
     {%- set settled = resolve_field_types(fields) -%}
     {%- set problem = first_invalid_column(settled, fields) -%}
     {%- if problem is not none -%}
+        {%- set unknown = modules.re.match('\\[UNRESOLVED_COLUMN.*? with name (.*?) cannot be resolved', problem.text) -%}
         {%- do setting_error(
             'resequencer__columns.' ~ problem.column,
-            'is ' ~ settings().written_columns[problem.column] ~ ': ' ~ problem.text,
-            'use a Spark SQL expression over _raw, ' ~ ('_raw_file, ' if settings().arrivals_relation is none) ~ fields | join(', ')
+            'is ' ~ settings().written_columns[problem.column] ~ ': '
+            ~ ('no record has the field ' ~ unknown[1] if unknown else without_plan(problem.text)),
+            'use a Spark SQL expression over _raw, ' ~ ('_raw_file, ' if settings().arrivals_relation is none) ~ printable((names or fields) | join(', '))
+            ~ ('. Declare a field that comes later in resequencer__landing.schema' if unknown and names)
         ) -%}
     {%- endif -%}
     {%- set types = column_types(settled) -%}

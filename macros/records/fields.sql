@@ -28,7 +28,9 @@
     {%- set others = dict.fromkeys(stored_time_fields(), 'timestamp') -%}
     {%- do others.update(inferred) -%}
     {%- if checked.landing.schema is not none -%}
-        {%- do others.update(schema_fields(checked.landing.schema)) -%}
+        {%- set declared = schema_fields(checked.landing.schema) -%}
+        {%- for name in inferred if name | lower in declared | map('lower') -%}{%- do others.pop(name) -%}{%- endfor -%}
+        {%- do others.update(declared) -%}
     {%- endif -%}
     {#- The Body of an Avro record is bytes, which an expression must be able to cast. -#}
     {%- for name in others if name | lower not in canonical_columns() or (checked.landing.format == 'avro' and others[name] == 'binary') -%}

@@ -69,14 +69,15 @@
     end
 {%- endmacro %}
 
-{% macro as_json(struct) -%}
+{% macro as_json(struct, keeps_nulls=false) -%}
     {#- A struct as JSON text. Times keep all their digits and are in UTC, whatever the session's time zone is. -#}
-    to_json({{ struct }}, {{ _json_row_options() }})
+    to_json({{ struct }}, {{ _json_row_options(keeps_nulls) }})
 {%- endmacro %}
 
-{% macro _json_row_options() -%}
+{% macro _json_row_options(keeps_nulls=false) -%}
     {#- The options for writing a table row as JSON and reading it back without loss, as a SQL map. -#}
-    map('timeZone', 'UTC', 'timestampFormat', "yyyy-MM-dd'T'HH:mm:ss.SSSSSSXXX", 'timestampNTZFormat', "yyyy-MM-dd'T'HH:mm:ss.SSSSSS")
+    map('timeZone', 'UTC', 'timestampFormat', "yyyy-MM-dd'T'HH:mm:ss.SSSSSSXXX", 'timestampNTZFormat', "yyyy-MM-dd'T'HH:mm:ss.SSSSSS"
+    {{- ", 'ignoreNullFields', 'false'" if keeps_nulls }})
 {%- endmacro %}
 
 {% macro parse_table_row(text, fields) -%}

@@ -1,5 +1,5 @@
 {% macro landing_setting(value, setting='resequencer__landing') -%}
-    {#- A place where files land: {setting, format, path, options, schema, records, read_once, max_record_size}, or none. -#}
+    {#- A place where messages land: `setting` and the fields of settings_table().landing, or none. -#}
     {%- if value is none -%}
         {%- do return(none) -%}
     {%- endif -%}
@@ -20,8 +20,11 @@
         {%- do setting_error(setting ~ '.format', 'is ' ~ format | tojson, 'use ' ~ formats[:-1] | join(', ') ~ ' or ' ~ formats[-1]) -%}
     {%- endif -%}
     {%- do _kafka_setting(value, setting) if format == 'kafka' -%}
-    {%- set path = value.get('path') -%}
-    {%- if format != 'kafka' and (path is not string or not path.strip()) -%}
+    {%- set path, relation = value.get('path'), value.get('relation') -%}
+    {%- for field, needed in {'relation': 'delta', 'value': 'kafka'}.items() if value.get(field) is not none and format != needed -%}
+        {%- do setting_error(setting ~ '.' ~ field, 'is set with the format ' ~ format, 'remove it, or use the format ' ~ needed) -%}
+    {%- endfor -%}
+    {%- if format != 'kafka' and relation is none and (path is not string or not path.strip()) -%}
         {%- do setting_error(setting ~ '.path', 'is missing', 'use a folder, file or glob that Spark can read') -%}
     {%- endif -%}
     {%- set options = value.get('options') or {} -%}
@@ -42,6 +45,7 @@
             'remove it. The readable part of a broken file is always read, and the file is listed in resequencer__failure'
         ) -%}
     {%- endfor -%}
+    {%- do _check_delta_setting(value, options, setting) if format == 'delta' -%}
     {%- set schema = value.get('schema') -%}
     {%- if schema is not none and schema is not string -%}
         {%- do setting_error(
@@ -76,7 +80,27 @@
         'setting': setting, 'format': format, 'path': expand_macro_calls(path), 'options': given, 'schema': schema,
         'records': expand_macro_calls(records),
         'read_once': read_once, 'max_record_size': max_size,
+        'max_unpacked_size': integer_setting(setting ~ '.max_unpacked_size', value.max_unpacked_size, rules.max_unpacked_size)
+            if value.get('max_unpacked_size') is not none else none,
+        'relation': input_setting(setting, {'relation': relation}).relation if relation is not none else none,
+        'value': kafka_value_setting(setting ~ '.value', value.value) if value.get('value') is not none else none,
     }) -%}
+{%- endmacro %}
+
+{% macro _check_delta_setting(value, options, setting) -%}
+    {%- if setting != 'resequencer__landing' -%}
+        {%- do setting_error(setting ~ '.format', 'is delta', "use {relation: …} with the table's name") -%}
+    {%- elif value.get('path') is not none and value.get('relation') is not none -%}
+        {%- do setting_error(setting, 'has both path and relation', 'remove one') -%}
+    {%- endif -%}
+    {%- set known = ['readChangeFeed', 'startingVersion', 'failOnDataLoss'] -%}
+    {%- for name, given in options.items() -%}
+        {%- do unknown_name_error(setting ~ '.options', name, known) if name | lower not in known | map('lower') -%}
+        {%- set pattern, wanted = ('[0-9]+', 'a version number') if name | lower == 'startingversion' else ('true|false', 'true or false') -%}
+        {%- if not modules.re.fullmatch(pattern, given if given is string else given | tojson) -%}
+            {%- do setting_error(setting ~ '.options.' ~ name, 'is ' ~ given | tojson, 'use ' ~ wanted) -%}
+        {%- endif -%}
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro _kafka_setting(value, setting) -%}

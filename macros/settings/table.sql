@@ -20,7 +20,7 @@
     {%- set outlets = ['released', 'bypass', 'failure', 'nohit'] -%}
     {%- do return({
         'settings': {
-            'resequencer__landing': {'kind': 'mapping', 'fields': 'landing', 'about': 'Where messages arrive: files or Kafka topics.'},
+            'resequencer__landing': {'kind': 'mapping', 'fields': 'landing', 'about': 'Where messages arrive: files, Kafka or a Delta table.'},
             'resequencer__arrivals_relation': {'kind': 'text', 'about': 'A table or view to read instead of files.'},
             'resequencer__arrivals_cursor': {'kind': 'text', 'about': 'The ever-increasing column of that table.'},
             'resequencer__arrivals_cursor_by': {
@@ -210,7 +210,8 @@
         },
         'landing': {
             'format': {
-                'kind': 'choice', 'choices': ['json', 'csv', 'parquet', 'avro', 'text', 'kafka'], 'about': 'The format of the source.',
+                'kind': 'choice', 'choices': ['json', 'csv', 'parquet', 'avro', 'text', 'kafka', 'delta'],
+                'about': 'The format of the source.',
             },
             'path': {'kind': 'text', 'about': 'A folder, file or glob that Spark can read.'},
             'options': {'kind': 'mapping', 'or_empty': true, 'about': 'The Spark options of the format.'},
@@ -220,6 +221,16 @@
             'max_record_size': {
                 'kind': 'integer', 'least': 1000, 'messages_only': true, 'about': 'The size limit of a record, in characters.',
             },
+            'max_unpacked_size': {'kind': 'integer', 'least': 1, 'about': 'The most bytes that a compressed file or archive may unpack to.'},
+            'relation': {'kind': 'text', 'messages_only': true, 'about': 'The name of a Delta table, instead of its path.'},
+            'value': {'kind': 'mapping', 'fields': 'kafka_value', 'messages_only': true, 'about': 'How to decode Kafka values.'},
+        },
+        'kafka_value': {
+            'format': {'kind': 'choice', 'choices': ['avro', 'protobuf', 'json'], 'about': 'The format of the values.'},
+            'registry': {'kind': 'mapping', 'about': "The options of the schema registry's client, such as {url: …}."},
+            'schemas': {'kind': 'mapping', 'about': 'The file of each schema id, such as {7: order.avsc}.'},
+            'schema': {'kind': 'text', 'about': 'The schema file of values without a frame.'},
+            'message': {'kind': 'text', 'about': 'The full name of the Protobuf message in that file.'},
         },
         'resend': {
             'chunk': {'kind': 'integer', 'least': 1, 'most': 1000000, 'about': 'How many numbers one request may cover.'},

@@ -26,3 +26,8 @@
     -#}
     {%- do return(fromjson(run_query('describe extended ' ~ view ~ ' as json').rows[0][0]).columns) -%}
 {%- endmacro %}
+
+{% macro without_plan(error) -%}
+    {#- An error of `query_error` without the query plan that Spark appends. -#}
+    {%- do return(modules.re.sub('[.]? SQLSTATE: .*', '', error)) -%}
+{%- endmacro %}

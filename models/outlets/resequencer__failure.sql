@@ -29,6 +29,7 @@ files as (
     select
         intake,
         any_value(coalesce(try_url_decode(replace(file_path, '+', '%2B')), file_path)) as file_path,
+        any_value(from_json(read_state, 'members array<struct<place: bigint, name: string>>').members) as members,
         any_value({{ '1' if has_rows else "cast(get_json_object(read_state, '$.first_line') as bigint)" }}) as first_line
     from {{ ref('resequencer__arrivals') }}
     where kind = 'file' and ingested_at is not null
@@ -56,6 +57,7 @@ record_lines as (
     select
         counted.intake,
         counted.place,
+        min(try_element_at(filter(files.members, one -> one.place <= counted.place % 4294967296), -1).name) as member,
         min(coalesce(counted.line, files.first_line + counted.records_before)) as line
     from counted
     inner join files on counted.intake = files.intake
@@ -72,7 +74,10 @@ explained as (
         -- A record that cannot be read at all names its file already, with the line.
         case
             when ledger.reason not in ('last_conflict', 'expired', 'dropped') and not contains(ledger.detail, ' (file ')
-                then concat(' (file ', files.file_path, coalesce(', {{ 'row' if has_rows else 'line' }} ' || record_lines.line, ''), ')')
+                then concat(
+                    ' (file ', concat_ws('/', files.file_path, record_lines.member),
+                    coalesce(', {{ 'row' if has_rows else 'line' }} ' || record_lines.line, ''), ')'
+                )
         end as in_file,
         {% endif -%}
         raised.message

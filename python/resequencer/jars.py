@@ -28,7 +28,7 @@ class Jar:
         return {*directory.glob(f"{group}_{artifact}-[0-9]*.jar"), *directory.glob(f"{artifact}-[0-9]*.jar")}
 
 
-# The versions of all jars: Delta, and Spark's Kafka and Avro readers. The list is complete. Their other
+# The versions of all jars: Delta, and Spark's Kafka, Avro and Protobuf. The list is complete. Their other
 # declared dependencies are either in pyspark already, mostly in newer versions (Jackson, Parquet, Avro,
 # Hadoop, Log4j, SLF4J, Snappy, RoaringBitmap), or never called (jackson-datatype-jdk8, javax.annotation).
 # With two copies of a library on Spark's class path, either one might be loaded.
@@ -83,6 +83,10 @@ BY_SPARK = {
     ),
     "4.1": (
         Jar(
+            "org.apache.spark:spark-protobuf_2.13:4.1.4",
+            "925c626148db67042dcdb6f1c11521126594100f287aa23a0648d119053be160",
+        ),
+        Jar(
             "io.delta:delta-spark_4.1_2.13:4.4.0",
             "75a9400986853c061f5109f012547de2545a5759e5e752e5ef633dabe16a4f10",
         ),
@@ -100,6 +104,10 @@ BY_SPARK = {
         ),
     ),
     "4.2": (
+        Jar(
+            "org.apache.spark:spark-protobuf_2.13:4.2.0",
+            "d368564c9d84af4dbff3019467cc11ec301d67466b695e0eca21f7ffcfcac464",
+        ),
         Jar(
             "io.delta:delta-spark_4.2_2.13:4.4.0",
             "27d4fd8b1f879535c573ed1c718177d6a27f24d3e626ba02e216369725721ead",

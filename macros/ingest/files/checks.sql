@@ -12,6 +12,7 @@
         ) -%}
     {%- endfor -%}
     {%- set place = landing_place(landing) -%}
+    {%- do _check_is_no_table(landing) if landing.format == 'parquet' -%}
     {#- Spark replaces the variable. The bundled adapter gives its own Java a locale. -#}
     {%- if place.folder.scheme == 'file' and not place.obstacles
         and run_query("select '${system:sun.jnu.encoding}'").rows[0][0] == 'ANSI_X3.4-1968' -%}
@@ -41,6 +42,23 @@
             ) -%}
         {%- endif -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _check_is_no_table(landing) -%}
+    {#- The folder of a table also has the files of deleted and rewritten rows. The path may name a part of it. -#}
+    {%- set fixed = modules.re.match('(?:[^\\\\{}*?\\[\\]]*(?:/|$))?', landing.path).group() -%}
+    {%- set folder = modules.re.sub('(/[^/]+=[^/]*)*/*$', '', fixed) -%}
+    {%- for kind, path in {
+        'Delta': folder ~ '/_delta_log', 'Hudi': folder ~ '/.hoodie/hoodie.properties',
+        'Iceberg': folder.removesuffix('/data') ~ '/metadata/*.metadata.json',
+    }.items() if folder and query_error('select path from binaryFile.' ~ quoted_name(path)) is none -%}
+        {%- do setting_error(
+            landing.setting ~ '.format', 'is parquet, but ' ~ folder ~ ' is a table of ' ~ kind ~ ', whose files include deleted rows',
+            'use {format: delta, path: ' ~ folder ~ '}' if kind == 'Delta' and landing.setting == 'resequencer__landing'
+            else "register the table in Spark's catalog, and name it in "
+            ~ ('resequencer__arrivals_relation' if landing.setting == 'resequencer__landing' else landing.setting ~ '.relation')
+        ) -%}
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro check_records_expression(landing) -%}

@@ -88,7 +88,7 @@
         Python then compares the checksum. If none is stored, the size must be equal. So must the modification time, unless the file
         lies at the same path relative to the project.
     -#}
-    {%- set folder, project = place.folder.path, _qualified_folder(landing, '').path -%}
+    {%- set folder, project = place.folder.path, qualified_folder(landing, '').path -%}
     {%- set parent = folder if folder == project else folder.rsplit('/', 1)[0] -%}
     {%- set common = namespace(path=project) -%}
     {%- for _ in project.split('/') if not (folder ~ '/').startswith(common.path ~ '/') -%}
@@ -229,7 +229,7 @@
     {#-
         Interprets the path of a landing place for Spark:
           is_glob   the path has a wildcard
-          folder    the part of the path before the first wildcard (_qualified_folder)
+          folder    the part of the path before the first wildcard (qualified_folder)
           glob      a regular expression for the rest of the path
           is_sink   a streaming file sink writes there. Spark then lists the sink's log (_spark_metadata) and not the folder
           path      a path by which Spark lists the files that really exist
@@ -237,7 +237,7 @@
     -#}
     {%- set fixed = modules.re.match('(?:[^\\\\{}*?\\[\\]]*(?:/|$))?', landing.path).group() -%}
     {%- set is_glob = fixed != landing.path -%}
-    {%- set folder = _qualified_folder(landing, fixed) -%}
+    {%- set folder = qualified_folder(landing, fixed) -%}
     {%- set log = dict(landing, path=landing.path ~ '/_spark_metadata') -%}
     {%- set is_sink = not is_glob and query_error('select path from ' ~ landing_relation('binaryFile', log)) is none -%}
     {%- set is_local = folder.scheme == 'file' and has_session() -%}
@@ -248,7 +248,7 @@
     }) -%}
 {%- endmacro %}
 
-{% macro _qualified_folder(landing, path) -%}
+{% macro qualified_folder(landing, path) -%}
     {#-
         Resolves a path without wildcards to {scheme, path, pattern}. The pattern matches as many leading parts of a file's URL.
         Only Spark knows its working folder and default file system, and it names them only for a path that does not exist.
@@ -299,7 +299,7 @@
     {%- endif -%}
     {%- set base = namespace(folder=place.folder) -%}
     {%- for option, value in landing.options.items() if option | lower == 'basepath' -%}
-        {%- set base.folder = _qualified_folder(landing, value) -%}
+        {%- set base.folder = qualified_folder(landing, value) -%}
     {%- endfor -%}
     to_json(transform(
         regexp_extract_all(regexp_replace(decoded, {{ sql_text(base.folder.pattern) }}, ''), '/([^/=]+=[^/]*)(?=/)'),

@@ -20,6 +20,8 @@
             {%- do told.setdefault('waiting' if is_surveyed else 'changed', []).append(file.path) -%}
         {%- elif is_surveyed -%}
             {%- do surveyed.append(dict(file, before=_with_stored_count(landing, manifest, file, before), may_wait=may_wait)) -%}
+        {%- elif modules.re.search('(?i)[.](zip|xlsx|tgz|tar([.]\\w+)?)$', file.path) -%}
+            {%- do told.setdefault('archive', []).append(file.path) -%}
         {%- else -%}
             {%- do kept.append(dict(file, reader='sql', plan={})) -%}
         {%- endif -%}
@@ -76,6 +78,7 @@
         'format': landing.format, 'options': options, 'unmapped': unmapped, 'mapped': mapped,
         'declared': schema_fields(landing.schema) | list if landing.schema is not none else [],
         'splits': landing.records is not none, 'max_record_size': landing.max_record_size, 'follows': not landing.read_once,
+        'max_unpacked_size': landing.max_unpacked_size,
     }) -%}
 {%- endmacro %}
 

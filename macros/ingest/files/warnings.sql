@@ -30,6 +30,7 @@
         ' rename the folder',
         'no_records': 'are not empty, but gave no record. If they should, check their format and compression, and land them again',
         'forbidden': 'or folders are not read, because this user has no permission. Grant it, or begin their names with an underscore',
+        'archive': 'are not read, because archives and workbooks need the Python readers (docs/files.md#without-python). Unpack them',
         'misnamed': 'are not read, because their names are not UTF-8. Rename them',
         'unavailable': 'could not be fetched from their storage. They are tried again in the next run',
         'too_large': 'could not be read, and are too large to tell a broken file from a fault of the storage. They are tried again in'

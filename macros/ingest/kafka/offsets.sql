@@ -44,6 +44,7 @@
             'number': ranges | length, 'path': range.path, 'size': contents.size if contents else 0, 'modified_us': modified_us | tojson,
             'is_readable': true, 'topic': range.topic, 'partition': range.partition, 'first': range.first, 'next': range.next,
             'has_records': contents is not none, 'before_us': before_us | tojson,
+            'value_count': contents.value_count if contents else 0, 'framed': contents.framed if contents else 0,
         }) -%}
     {%- endfor -%}
     {%- do return(ranges) -%}
@@ -130,18 +131,18 @@
 {% macro _kafka_range_statistics(landing, ranges, options={}) -%}
     {#-
         The contents of ranges (create_kafka_range_view), for the partitions that have records there: {path: {first, last, size, newest_us,
-        now_us}}. first and last are offsets, size is the bytes of keys and values, newest_us is the newest timestamp, and now_us is the
+        now_us, value_count, framed}}. first and last are offsets, size is the bytes of keys and values, newest_us is the newest timestamp, and now_us is the
         time of this query.
     -#}
     {%- set contents = {} -%}
     {%- set rows = run_query(
         "select concat(topic, '-', partition) as path, min(offset) as first, max(offset) as last,"
         ~ ' sum(coalesce(octet_length(key), 0) + coalesce(octet_length(value), 0)) as size, unix_micros(max(timestamp)) as newest_us,'
-        ~ ' unix_micros(current_timestamp()) as now_us from ' ~ create_kafka_range_view(landing, ranges, options)
-        ~ ' group by topic, partition'
+        ~ ' unix_micros(current_timestamp()) as now_us, count(value) as value_count, count_if(' ~ has_registry_frame() ~ ') as framed from '
+        ~ create_kafka_range_view(landing, ranges, options) ~ ' group by topic, partition'
     ).rows if ranges else [] -%}
     {%- for row in rows -%}
-        {%- do contents.update({row.path: dict(zip(['first', 'last', 'size', 'newest_us', 'now_us'], row.values()[1:] | map('int')))}) -%}
+        {%- do contents.update({row.path: dict(zip(row.keys()[1:], row.values()[1:] | map('int')))}) -%}
     {%- endfor -%}
     {%- do return(contents) -%}
 {%- endmacro %}

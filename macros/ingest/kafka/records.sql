@@ -3,19 +3,21 @@
         The records of partition ranges (new_kafka_ranges) in the form of landing_records, with the offset as place. raw_record is the whole
         Kafka record. Its fields (record_json) are those of the value, if that is a JSON object. Kafka's own fields, and the canonical
         columns that they supply, are added unless the value uses their names.
-        raw_record has base64 only for bytes that are not UTF-8. The fields have it always, except for a JSON value that no setting decodes.
+        raw_record has base64 only for bytes that are not UTF-8, and for values that are decoded.
+        The fields have it always, except for a JSON value that no setting decodes.
         With key_type: arrival, the default arrived_at follows the offsets, whatever the producers' clocks say. It is the newest timestamp
         of the partition up to this record (before_us covers earlier runs), and at most the time of reading (which limits modified_us).
     -#}
     {%- set ranges = ranges | selectattr('has_records') | list -%}
     {%- if not ranges -%}
-        {%- do return(no_records()) -%}
+        {%- do return('select *, cast(null as string) as fault from (' ~ no_records() ~ ')') -%}
     {%- endif -%}
     {%- set follows_offsets = has_mode('counts_arrivals') -%}
     {%- set is_decoded = 'value_base64' in settings() | string | lower -%}
     {%- set own = kafka_fields() | list -%}
     {%- set fields = dict(
-        zip(own, own), sequence_id=_text_or_base64('key_bytes'), body=_text_or_base64('value_bytes'), properties='properties',
+        zip(own, own), sequence_id=_text_or_base64('key_bytes'), body='value' if landing.value else _text_or_base64('value_bytes'),
+        properties='properties',
         key_base64='base64(key_bytes)', headers_base64='encoded_headers',
         value_base64='base64(value_bytes)' if is_decoded else 'if(object is null, base64(value_bytes), null)',
         arrived_at='in_order_at' if follows_offsets else 'timestamp'
@@ -27,9 +29,10 @@
     select
         file_path,
         place,
-        {{ as_json('struct(' ~ own | join(', ') ~ ')') }} as raw_record,
+        {{ as_json('struct(' ~ own | reject('eq', landing.value and 'value') | join(', ') ~ ')') }} as raw_record,
         concat('{', concat_ws(',', own_fields,
-            nullif(regexp_extract({{ as_json('struct(' ~ others | join(', ') ~ ')') }}, '(?s)^.(.*).$'), '')), '}') as record_json
+            nullif(regexp_extract({{ as_json('struct(' ~ others | join(', ') ~ ')') }}, '(?s)^.(.*).$'), '')), '}') as record_json,
+        fault
     from (
         select
             *,
@@ -57,9 +60,10 @@
                     nullif(timestamp, timestamp_millis(-1)) as timestamp,
                     case when is_valid_utf8(cast(key as string)) then cast(key as string) end as key,
                     case when not is_valid_utf8(cast(key as string)) then base64(key) end as key_base64,
-                    case when is_valid_utf8(cast(value as string)) then cast(value as string) end as value,
-                    case when not is_valid_utf8(cast(value as string)) then base64(value) end as value_base64,
-                    case when is_valid_utf8(cast(value as string)) then trim(both ' \t\r\n' from cast(value as string)) end as trimmed,
+                    fault,
+                    text as value,
+                    case when {{ 'true' if landing.value else 'text is null' }} then base64(value) end as value_base64,
+                    trim(both ' \t\r\n' from text) as trimmed,
                     transform(headers, _header -> struct(_header.key as key, make_valid_utf8(cast(_header.value as string)) as value)) as headers,
                     transform(headers, _header -> struct(_header.key as key, base64(_header.value) as value)) as encoded_headers,
                     if(exists(headers, _header -> not is_valid_utf8(cast(_header.value as string))), encoded_headers, null) as headers_base64,
@@ -68,7 +72,7 @@
                         filter(headers, (_header, _at) -> not exists(slice(headers, _at + 2, size(headers)), _later -> _later.key = _header.key)),
                         _header -> struct(_header.key, {{ _text_or_base64('_header.value') }})
                     )) as properties
-                from {{ create_kafka_range_view(landing, ranges) }}
+                from {{ decoded_kafka_values(landing, ranges) }} as decoded
             ) as sent
         ) as records
         {%- if follows_offsets %}

@@ -15,6 +15,7 @@ import pyarrow.parquet as pq
 import pytest
 from tests.support.cases import PREFIX, REF, answers, check_answers, check_outlets
 from tests.support.outside import SHARED, needs_outside_data
+from tests.support.packing import zipped
 from tests.support.project import ROOT, Project, spark_settings
 from tests.support.scenario_lake import read_views
 from tests.support.tables import OUTLETS
@@ -116,11 +117,29 @@ def test_a_bad_value_names_its_file_and_its_line(project):
     put(project.landing / "clean.csv", rows)
     put(project.landing / "clean +1.csv", f"{rows}c,later,x\n")
     put(project.landing / "other.csv", "Title\n" + rows.replace(",x", ',"x\ny"'))
+    (project.landing / "z.zip").write_bytes(zipped({"y.csv": rows, "z.csv": "Title\n" + rows}))
     project.run("--select", "+resequencer__failure", as_of=AS_OF)
     details = project.query("select detail from {s}.resequencer__failure where message_id <> 'a'")
     assert sorted(row.detail.rpartition("/")[2] for row in details) == [
-        "clean +1.csv, line 3)", "clean +1.csv, line 4)", "clean.csv, line 3)", "other.csv, line 5)"
+        "clean +1.csv, line 3)", "clean +1.csv, line 4)", "clean.csv, line 3)", "other.csv, line 5)", "y.csv, line 3)", "z.csv, line 4)"
     ]  # fmt: skip
+
+
+def test_a_schema_leaves_other_fields_inferred(project):
+    record = {"code": "007", "origin": {"device": "p"}, "seen": "31.01.2026 12:05"}
+    project.land("a.json", [record, record | {"messageId": "second"}])
+    project.variables["landing"] = {"path": str(project.landing), "schema": "code string"}
+    said = project.refusal("--select", "resequencer__arrivals", columns={"body": "upper(cod)"})
+    assert (
+        "no record has the field `cod`. Fix: use a Spark SQL expression over _raw, _raw_file, code, origin, seen"
+        in said
+    )
+    columns = {
+        "sequence_id": "origin.device || code",
+        "arrived_at": "try_to_timestamp(concat(seen, 'Z'), 'd.M.yyyy H:mm[:ss]X')",
+    }
+    rows = project.take_in("message_id, group_key, cast(arrived_at as string)", columns=columns)
+    assert rows[1] == ("second", "p007", "2026-01-31 12:05:00")
 
 
 def test_files_that_change(project):

@@ -7,6 +7,7 @@ from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import asdict
 from functools import partial
 from multiprocessing.context import SpawnContext
+from pathlib import Path
 from threading import local
 from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
 
@@ -225,6 +226,30 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
                 return list_partitions(jvm, options, topics) if has_client(jvm) else None
             except KafkaError as error:
                 _stop(f"{setting} cannot be read: {error}. Fix: check the brokers and the Kafka options.")
+
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def registry_schemas(
+        self, setting: str, options: Mapping[str, Any], ids: Sequence[int]
+    ) -> dict[int, Any]:
+        """The schemas that a registry has for these ids. Raises ConfigurationError if it does not answer."""
+        from resequencer.schemas import protobuf, registry
+
+        try:
+            return registry.schemas_of(options, ids)
+        except protobuf.SchemaError as error:
+            _stop(
+                f"{setting} cannot be read: {error}. Fix: check the registry, and run again. Nothing is lost."
+            )
+
+    @available.parse_none  # type: ignore[untyped-decorator]
+    def protobuf_schema(self, setting: str, path: str) -> dict[str, Any]:
+        """The schema in a .proto file or descriptor set. Raises ConfigurationError if it is invalid."""
+        from resequencer.schemas import protobuf
+
+        try:
+            return protobuf.of_file(Path(path))
+        except protobuf.SchemaError as error:
+            _stop(f"{setting} cannot be read: {error}. Fix: correct the file or its path.")
 
     @available.parse_none  # type: ignore[untyped-decorator]
     def survey_files(

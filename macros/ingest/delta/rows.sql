@@ -1,0 +1,130 @@
+{% macro delta_records(commits) -%}
+    {#- The rows of commits (new_delta_commits) in the form of landing_records. Each commit's query gives `version` and `raw_record`. -#}
+    {%- set queries = commits | selectattr('query') | map(attribute='query') | unique(case_sensitive=true) | list -%}
+    {%- if not queries -%}{%- do return(no_records()) -%}{%- endif -%}
+    select /*+ broadcast(commits) */ file_path, monotonically_increasing_id() as place, raw_record, cast(null as string) as record_json
+    from ({{ queries | join('\nunion all\n') }}) as rows_
+    inner join (
+        values {% for commit in commits %}({{ commit.version }}, {{ sql_text(commit.path) }}){{ ', ' if not loop.last }}{% endfor %}
+    ) as commits (version, file_path) using (version)
+{%- endmacro %}
+
+{% macro all_delta_rows(landing, table) -%}
+    {#- The query of a table's current rows. In a change data feed they count as inserted. -#}
+    {%- set of_feed = ", 'insert' as _change_type, " ~ table.newest ~ ' as _commit_version, now() as _commit_timestamp' -%}
+    select {{ table.newest }} as version, {{ as_json('struct(*' ~ (of_feed if reads_change_feed(landing)) ~ ')') }} as raw_record
+    from {{ table.relation }} version as of {{ table.newest }}
+{%- endmacro %}
+
+{% macro changed_delta_rows(table, first) -%}
+    {#- The commits from `first` on that have rows in the change data feed, or none if it cannot be read. -#}
+    {%- set changes = ' from table_changes(' ~ [sql_text(table.relation), first, table.newest] | join(', ')
+        ~ ") where _change_type <> 'update_preimage'" -%}
+    {%- set found = query_or_none(
+        'select _commit_version as version, unix_micros(max(_commit_timestamp)) as us, count(*) as n' ~ changes ~ ' group by 1 order by 1'
+    ) -%}
+    {%- set commits, query = [], 'select _commit_version as version, ' ~ as_json('struct(*)') ~ ' as raw_record' ~ changes -%}
+    {%- for version, us, count in found or [] -%}
+        {%- do commits.append({'version': version | int, 'modified_us': us | int, 'count': count | int, 'query': query}) -%}
+    {%- endfor -%}
+    {%- do return(none if found is none else commits) -%}
+{%- endmacro %}
+
+{% macro added_delta_rows(table, first) -%}
+    {#-
+        The commits from `first` on that have added rows, or none if they cannot be read. An append is read from its files, whatever the
+        table's size. A commit that also removes rows is compared with the version before it. So is any commit with column mapping.
+    -#}
+    {%- set logged = _logged_commits(table, first) -%}
+    {%- if logged is none -%}{%- do return(none) -%}{%- endif -%}
+    {%- if 'UPDATE' in logged | map(attribute='operation') -%}
+        {%- do exceptions.warn(table.relation ~ ' has updated rows. They are no new messages, unless you set the option readChangeFeed.') -%}
+    {%- endif -%}
+    {%- set commits = logged | selectattr('files') | rejectattr('operation', 'in', ['DELETE', 'UPDATE', 'RESTORE']) | list -%}
+    {%- set is_mapped = table_properties(table.relation).get('delta.columnMapping.mode', 'none') != 'none' -%}
+    {#- A later overwrite may have dropped columns that the appended files have. -#}
+    {%- set appends = [] if is_mapped or logged | selectattr('replaces_columns') | list else commits | selectattr('is_append') | list -%}
+    {%- set appended = _rows_of_files(table, appends) if appends else none -%}
+    {%- for commit in commits -%}
+        {%- do commit.update(query=appended if appends and commit.is_append else _new_rows_of_version(table, commit.version)) -%}
+        {%- if commit.query is none -%}{%- do return(none) -%}{%- endif -%}
+    {%- endfor -%}
+    {%- do return(commits) -%}
+{%- endmacro %}
+
+{% macro _logged_commits(table, first) -%}
+    {#- The commits in the table's log, with the files that they add, or none if one is missing. OPTIMIZE changes no data, so it adds none. -#}
+    {%- set names = [] -%}
+    {%- for version in range(first, table.newest + 1) -%}{%- do names.append('%020d.json' | format(version)) -%}{%- endfor -%}
+    {%- set query -%}
+        select to_json(struct(
+            version,
+            max(commitInfo.operation) as operation,
+            max(commitInfo.timestamp) * 1000 as modified_us,
+            sum(if(add.dataChange, add.size, 0)) as size,
+            count_if(remove.dataChange or add.deletionVector is not null or add.path rlike '^([a-z0-9]+:)?/') = 0 as is_append,
+            count_if(remove.dataChange) > 0 and count(metaData) > 0 as replaces_columns,
+            collect_list(if(add.dataChange, struct({{ decoded_path('add.path') }} as path, add.partitionValues as partition), null)) as files
+        )) as logged
+        from (
+            select
+                cast(left(_metadata.file_name, 20) as bigint) as version,
+                inline(array(from_json(value, '
+                    commitInfo struct<operation: string, timestamp: bigint>, metaData string, remove struct<dataChange: boolean>,
+                    add struct<path: string, size: bigint, dataChange: boolean, partitionValues: string, deletionVector: string>
+                ')))
+            from text.{{ quoted_name(_glob(table.location ~ '/_delta_log', names)) }}
+        )
+        group by version
+        order by version
+    {%- endset -%}
+    {%- set commits = fromjson('[' ~ (query_or_none(query) or []) | map('first') | join(',') ~ ']') -%}
+    {%- do return(commits if commits | length == names | length else none) -%}
+{%- endmacro %}
+
+{% macro _rows_of_files(table, commits) -%}
+    {#- The query of the rows in the files that commits have appended, or none if a file is gone. Partition values are only in the log. -#}
+    {%- set files = commits | sum('files', start=[]) -%}
+    {%- set path = _glob(table.location, files | map(attribute='path')) -%}
+    {%- set partitions, stored, columns = fromjson(files[0].get('partition', '{}')) | map('lower') | list, [], [] -%}
+    {%- for name, type in table_fields(table.relation).items() -%}
+        {%- if name | lower in partitions -%}
+            {%- set text = map_field("from_json(added.partition, 'map<string,string>')", sql_text(name)) -%}
+            {%- do columns.append('cast(nullif(' ~ text ~ ", '') as " ~ type ~ ') as ' ~ quoted_name(name)) -%}
+        {%- else -%}
+            {%- do [stored.append(quoted_name(name) ~ ' ' ~ type), columns.append('rows_.' ~ quoted_name(name))] -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {#- A glob skips missing files. The view fixes its list of files, so they are counted after it is made. -#}
+    {%- set listed = query_or_none(
+        'create or replace temporary view resequencer_appended (' ~ stored | join(', ') ~ ') using parquet options (path ' ~ sql_text(path)
+        ~ ", recursiveFileLookup 'true', ignoreMissingFiles 'false', ignoreCorruptFiles 'false');"
+        ~ ' select count(*) as n from binaryFile.' ~ quoted_name(path) ~ " with (recursiveFileLookup 'true')"
+    ) -%}
+    {%- if listed is none or listed[0][0] | int != files | length -%}{%- do return(none) -%}{%- endif -%}
+    {%- set folder = '^[^:]+:(?://[^/]*)?(?:/[^/]+){' ~ modules.re.sub('^[^:]+:(?://[^/]*)?', '', table.location).count('/') ~ '}/' -%}
+    select /*+ broadcast(added) */
+        coalesce(added.version, raise_error('No commit names the file ' || rows_._file)) as version,
+        {{ as_json('struct(' ~ columns | join(', ') ~ ')') }} as raw_record
+    from (select *, input_file_name() as _file from resequencer_appended) as rows_
+    left join (
+        values
+        {%- for commit in commits -%}
+        {%- for file in commit.files %}
+        ({{ commit.version }}, {{ sql_text(file.path) }}, {{ sql_text(file.get('partition')) }}){{ ',' if file is not sameas files[-1] }}
+        {%- endfor -%}
+        {%- endfor %}
+    ) as added (version, path, partition) on regexp_replace({{ decoded_path('rows_._file') }}, {{ sql_text(folder) }}, '') = added.path
+{%- endmacro %}
+
+{% macro _new_rows_of_version(table, version) -%}
+    {#- The query of the rows that a version has and the one before it lacks, or none if either cannot be read. -#}
+    {%- set rows = 'select ' ~ as_json('struct(*)') ~ ' as raw_record from ' ~ table.relation ~ ' version as of ' -%}
+    {%- set query = 'select ' ~ version ~ ' as version, raw_record from (' ~ rows ~ version ~ (' except all ' ~ rows ~ (version - 1) if version) ~ ')' -%}
+    {%- do return(none if query_or_none('select max(length(raw_record)) as n from (' ~ query ~ ')') is none else query) -%}
+{%- endmacro %}
+
+{% macro _glob(folder, names) -%}
+    {%- set escaped = modules.re.sub('([\\\\{}*?,\\[\\]])', '\\\\\\1', ([folder] + names | list) | join('\n')).split('\n') -%}
+    {%- do return(escaped[0] ~ '/{' ~ escaped[1:] | join(',') ~ '}') -%}
+{%- endmacro %}

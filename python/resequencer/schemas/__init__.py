@@ -1,0 +1,1 @@
+"""Finds the schemas of Kafka values. Spark's own modules decode the values."""

@@ -1,0 +1,111 @@
+"""Builds the descriptor sets that Spark's `from_protobuf` needs."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from base64 import b64decode
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from google.protobuf.descriptor_pb2 import FileDescriptorProto, FileDescriptorSet
+from google.protobuf.message import DecodeError
+
+
+class SchemaError(Exception):
+    """A schema cannot be found or used. The message says why."""
+
+
+def of_file(path: Path) -> dict[str, Any]:
+    """Return the schema in a .proto file or a descriptor set. Imports are found from the file's folder."""
+    try:
+        files = (
+            _compiled(path.parent, path.name)
+            if path.suffix == ".proto"
+            else FileDescriptorSet.FromString(path.read_bytes()).file
+        )
+        return _schema({file.name: file for file in files}, files[-1].name)
+    except (OSError, DecodeError, IndexError) as error:
+        raise SchemaError(f"{path} is neither a .proto file nor a descriptor set ({error})") from error
+
+
+def of_registry(texts: Mapping[str, str], main: str) -> dict[str, Any]:
+    """Return the schema `main` among a registry's answers: descriptors in base64, or source code."""
+    try:
+        files = {
+            name: FileDescriptorProto.FromString(b64decode(text, validate=True))
+            for name, text in texts.items()
+        }
+    except (ValueError, DecodeError):
+        with TemporaryDirectory(prefix="resequencer-") as folder:
+            for name, text in texts.items():
+                path = Path(folder, name).resolve()
+                if not path.is_relative_to(Path(folder).resolve()):
+                    raise SchemaError(f"a reference has the name {name}, which is no relative path") from None
+                path.parent.mkdir(parents=True, exist_ok=True)
+                path.write_text(text, encoding="utf-8")
+            files = {file.name: file for file in _compiled(Path(folder), main)}
+    return _schema(files, main)
+
+
+def _compiled(folder: Path, name: str) -> Any:
+    with TemporaryDirectory(prefix="resequencer-") as work:
+        known, result = Path(work, "known"), Path(work, "result")
+        known.write_bytes(FileDescriptorSet(file=_well_known().values()).SerializeToString())
+        protoc = [
+            sys.executable,
+            "-Pm",
+            "grpc_tools.protoc",
+            "-I.",
+            "--include_imports",
+            f"--descriptor_set_in={known}",
+        ]
+        done = subprocess.run(
+            [*protoc, f"-o{result}", f"./{name}"], cwd=folder, capture_output=True, text=True, check=False
+        )
+        if done.returncode:
+            raise SchemaError(" ".join(done.stderr.split()))
+        return FileDescriptorSet.FromString(result.read_bytes()).file
+
+
+def _well_known() -> dict[str, Any]:
+    """The files that a schema may import without a reference."""
+    from importlib import import_module
+    from pkgutil import iter_modules
+
+    confluent, files = "confluent_kafka.schema_registry.confluent", {}
+    for package in ("google.protobuf", "google.type", confluent, f"{confluent}.type"):
+        for module in iter_modules(import_module(package).__path__, f"{package}."):
+            if module.name.endswith("_pb2"):
+                file = import_module(module.name).DESCRIPTOR
+                files[file.name] = FileDescriptorProto.FromString(file.serialized_pb)
+    return files
+
+
+def _schema(files: Mapping[str, Any], main: str) -> dict[str, Any]:
+    """The descriptor set in hexadecimal, and each message's name by the bytes that select it in a frame."""
+    known, needed = {**_well_known(), **files}, [main]
+    for name in needed:
+        if name not in known:
+            raise SchemaError(f"the import {name} is missing. A descriptor set needs --include_imports")
+        known[name].name = name
+        needed += [other for other in known[name].dependency if other not in needed]
+    messages = dict(_messages(known[main].message_type, known[main].package, ()))
+    if not messages:
+        raise SchemaError(f"{main} defines no message")
+    described = FileDescriptorSet(file=[known[name] for name in reversed(needed)])
+    return {"format": "protobuf", "text": described.SerializeToString().hex(), "messages": messages}
+
+
+def _messages(types: Iterable[Any], scope: str, above: tuple[int, ...]) -> Iterator[tuple[str, str]]:
+    for index, message in enumerate(one for one in types if not one.options.map_entry):
+        name, path = f"{scope}.{message.name}".lstrip("."), (*above, index)
+        yield "00" if path == (0,) else b"".join(map(_zigzag, (len(path), *path))).hex(), name
+        yield from _messages(message.nested_type, name, path)
+
+
+def _zigzag(number: int) -> bytes:
+    high, low = divmod(2 * number, 128)
+    return bytes([low | 128, high] if high else [low])
