@@ -11,7 +11,11 @@ a-ledger       the ledger of that run, from its first      the floor: one query 
                statement to its commit                     give the same verdicts
                                                            (bench/one_commit_decoded.sql)
 a-floor        the floor                                   the sort                        (with a)       none
-a-plain        a on stock dbt-spark (target plain)         a on this project's adapter     2,000,000      1.5
+a-plain        a on stock dbt-spark with only Delta set    a on this project's adapter     1,000,000      1.5
+d-plain        d on stock dbt-spark with only Delta set    d on this project's adapter     1,000          2
+d-rewrite      d without the adapter's SQL rewriting       d with it                       1,000          1.1
+delta          a run after 1,000 commits of a Delta source the same after 100              100            1.2
+k-avro         a run over a topic of Avro values           the same values in JSON         1,000,000      1.3
 a10, a1000     a run with 10 or 1,000 rulesets             a run with one ruleset          1,000,000      1.1, 1.4
 amix           the extra cost, over one ruleset, of a      the sort                        1,000,000      1
                third each of numbers, keys and sessions
@@ -99,6 +103,7 @@ import tempfile
 from pathlib import Path
 
 from bench import (
+    adapters,
     cold,
     commands,
     files,
@@ -110,12 +115,14 @@ from bench import (
     poison,
     processors,
     report,
+    sources,
 )
 from bench.lake import ROOT, Lake
 
 MILLION = 1_000_000
 ROWS = {
-    "a": 2 * MILLION, "a-plain": 2 * MILLION, "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
+    "a": 2 * MILLION, "a-plain": MILLION, "d-plain": 0, "d-rewrite": 0, "delta": 0, "k-avro": MILLION,
+    "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "m10k/m10": MILLION, "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
     "k": MILLION, "follow": 0, "p": 0, "soak": 0, "files-clean": 500_000, "files-csv": MILLION, "files-array": 0, "files-old": 0,
@@ -188,8 +195,12 @@ def main() -> None:
         lake = Lake(Path(name))
         if "a" in chosen:
             add(*measures.against_sort(lake, counts["a"], rounds))
-        if "a-plain" in chosen:
-            add(measures.on_stock_adapter(lake, counts["a-plain"], rounds))
+        if rows := [row for row in adapters.ROWS if row in chosen]:
+            add(*adapters.against_bundled(lake.home, rows, counts["a-plain"], rounds))
+        if "delta" in chosen:
+            add(sources.after_many_commits(lake, rounds))
+        if "k-avro" in chosen:
+            add(sources.avro_against_json(lake, counts["k-avro"], rounds))
         if rows := [row for row in GROUPS["rulesets"] if row in chosen]:
             add(*measures.with_rulesets(lake, counts[rows[0]], rounds, rows))
         if "a+" in chosen:

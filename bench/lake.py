@@ -19,10 +19,10 @@ ROOT = Path(__file__).resolve().parents[1]
 class Lake:
     """Tables, dbt runs and the session of one home folder."""
 
-    def __init__(self, home: Path) -> None:
+    def __init__(self, home: Path, profiles: Path = ROOT) -> None:
         os.environ["RESEQUENCER_HOME"] = str(home / "lake")
         os.environ.setdefault("RESEQUENCER_TARGET", "embedded")
-        self.home = home
+        self.home, self.profiles = home, profiles
         self.dbt("show", "--inline", "select 1 as one", "--output", "json")
 
     @property
@@ -36,7 +36,7 @@ class Lake:
         dbt_vars = json.dumps({f"resequencer__{name}": value for name, value in settings.items()})
         started = time.perf_counter()
         result = dbtRunner().invoke(
-            ["--quiet", *arguments, "--project-dir", str(project), "--profiles-dir", str(ROOT),
+            ["--quiet", *arguments, "--project-dir", str(project), "--profiles-dir", str(self.profiles),
              "--target-path", str(self.target(project)), "--vars", dbt_vars]
         )  # fmt: skip
         seconds = time.perf_counter() - started

@@ -210,15 +210,6 @@ def against_sort(lake: Lake, count: int, rounds: int) -> list[Measure]:
     return [whole, ledger, hand]
 
 
-def on_stock_adapter(lake: Lake, count: int, rounds: int) -> Measure:
-    """a-plain: the run of row a on stock dbt-spark, compared with the same on this project's adapter."""
-    arrivals = arrivals_table(lake, count, min(SEQUENCES, count // 100))
-    stock = _fresh_run(lake, arrivals, RULESETS, "--target", "plain", python_models=False)
-    measure = Measure("a-plain", f"one run over {count:,} arrivals on dbt-spark", "our adapter", 1.5)
-    measure.pairs.extend(_pairs(stock, _fresh_run(lake, arrivals), rounds))
-    return measure
-
-
 def with_rulesets(lake: Lake, count: int, rounds: int, rows: list[str]) -> list[Measure]:
     """a10, a1000: a run with that many rulesets, compared with one ruleset.
 
