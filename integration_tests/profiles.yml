@@ -1,4 +1,4 @@
-# Stock dbt-spark with a profile that only enables Delta. Delta's jars must be on Spark's class path (README.md).
+# Stock dbt-spark with a profile that only enables Delta. If Spark lacks Delta's jars, add the last line.
 resequencer:
   target: stock
   outputs:
@@ -12,3 +12,4 @@ resequencer:
         spark.driver.memory: 2g
         spark.sql.extensions: io.delta.sql.DeltaSparkSessionExtension
         spark.sql.catalog.spark_catalog: org.apache.spark.sql.delta.catalog.DeltaCatalog
+        # spark.jars.packages: io.delta:delta-spark_4.1_2.13:4.4.0

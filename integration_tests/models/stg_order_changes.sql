@@ -4,5 +4,6 @@ select
     order_id as sequence_id,
     version as sequence_number,
     status as body,
+    status = 'delivered' as is_last,
     received_at as arrived_at
 from {{ ref('order_changes') }}

@@ -44,3 +44,11 @@ macros:
     arguments:
       - {name: model, type: relation, description: The table.}
       - {name: columns, type: "list[string]", description: "Columns, or expressions over them."}
+  - name: test_contiguous_periods
+    description: "Data test: the periods of a sequence neither overlap nor leave holes, and only the last one is open."
+    arguments:
+      - {name: model, type: relation, description: The table.}
+      - {name: sequence_columns, type: "list[string]", description: "Columns that name a sequence. The default is sequence_id."}
+      - {name: from_column, type: string, description: "The start of a period. The default is valid_from."}
+      - {name: to_column, type: string, description: "Its end. The default is valid_to."}
+      - {name: order_by, type: "optional[string]", description: "The order of the periods, if their starts do not ascend."}

@@ -174,9 +174,11 @@ def short(name: str, value: str | None) -> str:
     return text.removesuffix(".000") if name == "at" else text
 
 
-def answer(project: Project, query: str) -> Rows:
+def answer(project: Project, query: str, names) -> Rows:
+    if "{{ resequencer." in query:
+        query = project.compiled([query])[0].replace("{", "{{").replace("}", "}}")
     rows = project.query(re.sub(r"\{\{ ref\('(\w+)'\) \}\}", r"{s}.\1", query))
-    return [{name: str(value) for name, value in row.asDict().items()} for row in rows]
+    return [{name: str(row[name]) for name in names} for row in rows]
 
 
 def in_any_order(rows: Rows) -> list[str]:

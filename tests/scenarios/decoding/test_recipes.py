@@ -58,7 +58,7 @@ def test_a_recipe_gives_what_its_page_says(project: Project, recipe: Recipe, siz
     run(project, recipe)
     assert in_any_order(outcome(project, list(recipe.rows[0]))) == in_any_order(recipe.rows)
     for query, rows in recipe.queries:
-        assert in_any_order(answer(project, query)) == in_any_order(rows)
+        assert in_any_order(answer(project, query, rows[0])) == in_any_order(rows)
     spoilt_records_stop_nothing(project, recipe, size)
 
 
