@@ -1,26 +1,27 @@
 {% macro kafka_value_setting(setting, value) -%}
-    {#- How Kafka values are decoded: {format, registry: the client's options, schemas: {id: path}, schema, message}. -#}
+    {#- How Kafka values are decoded: {format, registry: the client's options, schemas: {id: path}, schema, message, framed}. -#}
     {%- set rules = settings_table().kafka_value -%}
     {%- if value is not mapping -%}
         {%- do setting_error(setting, 'is not a mapping', 'use {registry: {url: …}} or {format: avro, schema: order.avsc}') -%}
     {%- endif -%}
     {%- for field, given in value.items() -%}
         {%- do unknown_name_error(setting, field, rules | list) if field not in rules -%}
-        {%- if given is not none and not ((given is mapping) if rules[field].kind == 'mapping' else given is string) -%}
+        {%- if given is not none and field != 'framed' and not ((given is mapping) if rules[field].kind == 'mapping' else given is string) -%}
             {%- do setting_error(setting ~ '.' ~ field, 'has the wrong type', 'give ' ~ rules[field].about[:-1] | replace('The', 'the', 1)) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- set checked = {'format': none, 'registry': {}, 'schemas': {}, 'schema': expand_macro_calls(value.get('schema')), 'message': value.get('message')} -%}
+    {%- do checked.update(framed=boolean_setting(setting ~ '.framed', value.get('framed', true))) -%}
     {%- for name, given in (value.get('registry') or {}).items() -%}
         {%- do checked.registry.update({name: expand_macro_calls(given)}) -%}
     {%- endfor -%}
     {%- for id, path in (value.get('schemas') or {}).items() -%}
-        {%- if not (id | string).isdigit() or path is not string -%}
+        {%- if not (id | string).isdigit() or not (path is none or path is string) -%}
             {%- do setting_error(setting ~ '.schemas', 'has the entry ' ~ id, 'map schema ids to files, as in {7: order.avsc}') -%}
         {%- endif -%}
         {%- do checked.schemas.update({id | int: expand_macro_calls(path)}) -%}
     {%- endfor -%}
-    {%- if value.get('format') or checked.schema or checked.schemas or not checked.registry -%}
+    {%- if value.get('format') or checked.schema or checked.schemas.values() | select | list or not checked.registry -%}
         {%- do checked.update(format=choice_setting(setting ~ '.format', value.get('format'), rules['format'].choices)) -%}
     {%- endif -%}
     {%- if checked.registry and not checked.registry.get('url') -%}

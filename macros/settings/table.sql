@@ -230,6 +230,7 @@
             'registry': {'kind': 'mapping', 'about': "The options of the schema registry's client, such as {url: …}."},
             'schemas': {'kind': 'mapping', 'about': 'The file of each schema id, such as {7: order.avsc}.'},
             'schema': {'kind': 'text', 'about': 'The schema file of values without a frame.'},
+            'framed': {'kind': 'boolean', 'about': 'With false, values that begin like a frame are decoded with schema.'},
             'message': {'kind': 'text', 'about': 'The full name of the Protobuf message in that file.'},
         },
         'resend': {

@@ -95,3 +95,15 @@ def test_a_row_with_one_more_separator_than_the_others_fails():
     assert sound == {"sequence_id": "a", "body": "x"}
     assert "the row has 4 cells" in shifted
     assert read("sequence_id,body\na,x,\na,x,\n") == [sound] * 2
+
+
+def test_a_tar_that_is_cut_between_members_is_truncated():
+    _, fault = read(tarred({"a": b"{}", "b": b"{}"})[:1024], format="json")
+    assert "end marker" in fault
+
+
+@pytest.mark.parametrize(
+    ("format", "text"), [("csv", CSV), ("json", "\n".join(map(json.dumps, ROWS)))], ids=["csv", "json"]
+)
+def test_a_line_end_of_ones_own(format, text):
+    assert read(zipped({"a": text.replace("\n", "~")}), format=format, options={"linesep": "~"}) == ROWS

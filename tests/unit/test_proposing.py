@@ -10,7 +10,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 from deltalake import DeltaTable, write_deltalake
-from tests.support.packing import PACKERS, workbook
+from tests.support.packing import PACKERS, workbook, zipped
 
 from resequencer.proposing import ProposalError, propose, sampling
 
@@ -182,3 +182,9 @@ def test_names_excuse_a_sample_full_of_gaps(tmp_path):
         for version in (1, 2, 5, 9, 14, 20)
     ]
     assert propose(land(tmp_path, records)).columns == COLUMNS
+
+
+def test_a_readme_in_an_archive_is_left_out(tmp_path):
+    (tmp_path / "a.zip").write_bytes(zipped({"README.txt": "All, of them", "a.json": json.dumps(orders())}))
+    proposal = propose(tmp_path)
+    assert (proposal.landing["options"], proposal.columns) == ({"memberGlobFilter": "*.json"}, COLUMNS)

@@ -50,7 +50,7 @@
         {%- do setting_error(
             landing.setting, problem, 'correct startingVersion, or restore the table' if first > table.newest else
             'restore the files, or set the option failOnDataLoss: false for one run.'
-            ' That reads all current rows again, and those that were read before become duplicates'
+            ' That reads all current rows again, as if they had been sent again'
         ) -%}
     {%- endif -%}
     {%- do exceptions.warn(landing.setting ~ ' ' ~ problem ~ '. The run reads all current rows, because failOnDataLoss is false.') -%}

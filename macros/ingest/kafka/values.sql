@@ -16,9 +16,9 @@
             concat(case
                 when value is null or text is not null then null
                 {%- for decoder in decoders %}
-                when startswith(value, X'{{ decoder.frame }}') then {{ sql_text('the value cannot be decoded as ' ~ decoder.name) }}
+                when {{ decoder.applies }} then {{ sql_text('the value cannot be decoded as ' ~ decoder.name) }}
                 {%- endfor %}
-                when {{ has_registry_frame() }} then concat('the value has the schema id ', {{ _schema_id() }}, ', whose schema is unknown')
+                when {{ has_registry_frame() }} then concat('the value has the schema id ', {{ _schema_id() }}, ', whose schema is in neither value.registry nor value.schemas')
                 else 'the value lacks the frame of a schema registry. Fix: set resequencer__landing.value.schema for such values'
             end, ' (partition ', topic, '-', partition, ', offset ', offset, ')') as fault
         from (
@@ -27,7 +27,7 @@
                 case
                     when value is null then cast(null as string)
                     {%- for decoder in decoders %}
-                    when startswith(value, X'{{ decoder.frame }}') then {{ decoder.sql }}
+                    when {{ decoder.applies }} then {{ decoder.sql }}
                     {%- endfor %}
                 end as text
             from {{ view }}
@@ -49,12 +49,13 @@
     {%- set value, framed = landing.value or {}, ranges | sum('framed') -%}
     {%- set are_all = framed == ranges | sum('value_count') -%}
     {%- if framed and not (value.registry or value.schemas or value.format == 'json' or 'value_base64' in settings().columns | string)
-        and (are_all or not value) -%}
+        and value.framed is not false and (are_all or not value) -%}
         {%- set problem = 'has ' ~ framed ~ " new values that begin with a schema registry's frame: a zero byte and a schema id" -%}
-        {%- set remedy = 'to decode them, set ' ~ landing.setting ~ '.value to {registry: {url: …}}, or see docs/kafka.md' -%}
+        {%- set remedy = 'to decode them, set ' ~ landing.setting ~ '.value to {registry: {url: …}}, or see docs/kafka.md' if not value
+            else 'replace value.schema with schemas: {ID: FILE} or registry. If the values have no frame, set value.framed: false' -%}
         {%- set needs_number = not has_subscriptions() and 'sequence_number' not in settings().columns
             and settings().rulesets | map(attribute='key') | map('first') | unique | list == ['##sequence_number##'] -%}
-        {%- if not value and (lacks_fields or (are_all and needs_number)) -%}
+        {%- if value or lacks_fields or (are_all and needs_number) -%}
             {%- do setting_error(landing.setting, problem, remedy) -%}
         {%- endif -%}
         {%- do exceptions.warn(landing.setting ~ ' ' ~ problem ~ '. Fix: ' ~ remedy ~ '.') -%}
@@ -62,7 +63,7 @@
 {%- endmacro %}
 
 {% macro _value_decoders(value, view) -%}
-    {#- [{frame, name, sql}]: the first bytes of some values in hexadecimal, and the SQL that decodes those values. The first match counts. -#}
+    {#- [{applies, name, sql}]: a condition on values, and the SQL that decodes those values. The first match counts. -#}
     {%- set decoders = [] -%}
     {%- if value.registry or value.schemas -%}
         {%- for id, schema in _framed_schemas(value, view).items() -%}
@@ -72,14 +73,15 @@
         {%- endfor -%}
     {%- endif -%}
     {%- if value.format == 'json' -%}
-        {%- do decoders.extend([dict(_decoder('00' * 5, value), frame='00'), _decoder('', value)]) -%}
+        {%- do decoders.extend([dict(_decoder('00' * 5, value), applies=has_registry_frame()), _decoder('', value)]) -%}
     {%- elif value.schema -%}
         {%- set schema = _schema_in_file(value.format, value.schema) -%}
-        {%- set names = schema.get('messages', {'': none}).values() | list -%}
+        {%- set names = schema.get('messages', {'': none}).values() | unique(case_sensitive=true) | list -%}
         {%- if (value.message and value.message not in names) or (not value.message and names | length > 1) -%}
             {%- do setting_error('resequencer__landing.value.message', 'is ' ~ (value.message or 'missing'), 'use one of ' ~ names | join(', ')) -%}
         {%- endif -%}
         {%- do decoders.append(_decoder('', schema, value.message or names[0], ' with ' ~ value.schema)) -%}
+        {%- do decoders[-1].update(applies='not ' ~ has_registry_frame()) if value.registry or value.schemas -%}
     {%- endif -%}
     {%- do return(decoders) -%}
 {%- endmacro %}
@@ -91,17 +93,18 @@
         'select ' ~ _schema_id() ~ ' as id, count(*) as n from ' ~ view ~ ' where ' ~ has_registry_frame() ~ ' group by id order by n desc'
     ).rows -%}
         {%- do counts.update({id | int: count | int}) -%}
-        {%- do schemas.update({id | int: _schema_in_file(value.format, value.schemas[id | int])}) if id | int in value.schemas -%}
+        {%- do schemas.update({id | int: _schema_in_file(value.format, value.schemas[id | int])}) if value.schemas.get(id | int) -%}
     {%- endfor -%}
-    {%- set asked = counts | reject('in', schemas) | select('lt', 2 ** 31) | list -%}
+    {%- set asked = counts | reject('in', value.schemas) | select('lt', 2 ** 31) | list -%}
     {%- if value.registry and asked -%}
         {%- do schemas.update(adapter.registry_schemas('resequencer__landing.value.registry', value.registry, asked)) -%}
     {%- endif -%}
-    {%- set unknown = counts.items() | rejectattr(0, 'in', schemas) | list -%}
-    {%- if unknown | sum(1) > settings().max_undecodable and value.format != 'json' -%}
+    {%- set unknown = counts.items() | rejectattr(0, 'in', schemas) | rejectattr(0, 'in', value.schemas) | list -%}
+    {#- An id that repeats is a new schema rather than damage. Failures would be final. -#}
+    {%- if unknown and (unknown[0][1] > 1 and not value.registry or unknown | sum(1) > settings().max_undecodable) and value.format != 'json' -%}
         {%- do setting_error(
             'resequencer__landing.value', 'has no schema for ' ~ unknown | sum(1) ~ ' new values, mostly with the id ' ~ unknown[0][0],
-            'add that schema, or check the registry. To turn these records into failures, raise resequencer__max_undecodable'
+            'add its file to value.schemas, or check the registry. To turn these records into failures, map the id to null there'
         ) -%}
     {%- endif -%}
     {%- do return(schemas) -%}
@@ -121,9 +124,10 @@
 {% macro _decoder(frame, schema, message=none, source='') -%}
     {#- Protobuf omits zeros and empty texts, so they are filled in. Spark's types cannot recurse, so a recursive field ends at a fixed depth. -#}
     {%- set bytes, name = 'substring(value, ' ~ (frame | length // 2 + 1) ~ ')', schema.format ~ source -%}
+    {%- set applies = "startswith(value, X'" ~ frame ~ "')" -%}
     {%- if schema.format == 'json' -%}
         {%- set text = 'try_validate_utf8(cast(' ~ bytes ~ ' as string))' -%}
-        {%- do return({'frame': frame, 'name': name, 'sql': 'if(get_json_object(' ~ text ~ ", '$') is null, null, " ~ text ~ ')'}) -%}
+        {%- do return({'applies': applies, 'name': name, 'sql': 'if(get_json_object(' ~ text ~ ", '$') is null, null, " ~ text ~ ')'}) -%}
     {%- endif -%}
     {%- set record -%}
         {%- if schema.format == 'avro' -%}
@@ -144,5 +148,5 @@
             "check the schema, and that Spark has the package spark-" ~ schema.format
         ) -%}
     {%- endif -%}
-    {%- do return({'frame': frame, 'name': name, 'sql': try_as_string(text)}) -%}
+    {%- do return({'applies': applies, 'name': name, 'sql': try_as_string(text)}) -%}
 {%- endmacro %}

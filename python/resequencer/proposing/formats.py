@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from itertools import islice
+from pathlib import Path
 
 from resequencer.proposing.model import ProposalError
 from resequencer.reading.archives import texts_of
@@ -11,17 +14,28 @@ from resequencer.reading.content import BrokenFileError, File
 from resequencer.reading.model import Settings
 
 FORMATS = ("json", "csv", "parquet", "avro", "delta")
+_SIDE_FILE = re.compile(r"(?i)(?:readme|licen[cs]e|manifest|metadata)\b|.*\.(?:md|pdf|md5|sha256)$")
 _MAGIC = {b"PAR1": "parquet", b"Obj\x01": "avro"}
 _JSON_START = re.compile(r'\s*(?:null\s*)*(?:\{\s*["}]|\[\s*(?:[{\]]|null))')
 
 
-def format_of(files: Sequence[File]) -> str:
+def member_filter(file: File) -> str | None:
+    """Return a glob for the data in an archive that also has side files, such as a README."""
+    names: list[str] = []
+    with suppress(BrokenFileError):
+        names += (name.rpartition("/")[2] for name, _ in islice(texts_of(file, Settings("text")), 100))
+    sides = set(filter(_SIDE_FILE.match, names))
+    endings = {Path(name).suffix for name in names if name not in sides}
+    return f"*{endings.pop()}" if sides and len(endings) == 1 else None
+
+
+def format_of(files: Sequence[File], options: Mapping[str, str]) -> str:
     """Return the format that the readable files share."""
     examples: dict[str, str] = {}
     fault = f"{files[0].path} has no records."
     for file in files:
         try:
-            if found := _format(file):
+            if found := _format(file, options):
                 examples.setdefault(found, file.path.name)
         except BrokenFileError as error:
             fault = f"{file.path} cannot be read: {error}."
@@ -33,10 +47,12 @@ def format_of(files: Sequence[File]) -> str:
     return next(iter(examples))
 
 
-def _format(file: File) -> str | None:
+def _format(file: File, options: Mapping[str, str]) -> str | None:
     if binary := _MAGIC.get(file.head()[:4]):
         return binary
-    starts = ((member, next(chunks, "")) for member, chunks in texts_of(file, Settings("text")))
+    if file.path.suffix in (".deflate", ".lz4"):
+        raise BrokenFileError("only Spark reads its compression. Call init on an unpacked sample")
+    starts = ((member, next(chunks, "")) for member, chunks in texts_of(file, Settings("text", options)))
     member, text = next(starts, ("", ""))
     if not text.strip():
         return None

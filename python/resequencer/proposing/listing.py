@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
@@ -57,7 +57,7 @@ def is_visible(relative: Path) -> bool:
     return not _SKIPPED.search(relative.name) and not any(part[0] in "_." for part in relative.parts)
 
 
-def listing_among(visible: list[File], path: Path, metadata: list[File]) -> Listing:
+def listing_among(visible: list[File], path: Path, metadata: Sequence[File]) -> Listing:
     """Return those of a folder's files that a run reads."""
     found = sorted(visible, key=lambda file: file.path)
     if table := delta_table(metadata, path):

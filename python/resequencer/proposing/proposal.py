@@ -9,7 +9,7 @@ from resequencer.proposing.arrival import arrival_of, time_expression
 from resequencer.proposing.bucket import bucket_listing
 from resequencer.proposing.contents import add_body, message_id_of
 from resequencer.proposing.fields import MOST, Field, fields_of
-from resequencer.proposing.formats import FORMATS, format_of
+from resequencer.proposing.formats import FORMATS, format_of, member_filter
 from resequencer.proposing.listing import listing_of
 from resequencer.proposing.model import Proposal, ProposalError
 from resequencer.proposing.numbering import Numbering, numbering_of
@@ -63,15 +63,20 @@ def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample]:
     files = listing.files[:MAX_FILES]
     if format and (format == "delta") != bool(listing.table):
         raise ProposalError(f"{place} is {'a' if listing.table else 'not a'} Delta table. Remove --format.")
-    format = "delta" if listing.table else format or format_of(files)
+    members = member_filter(files[0])
+    options = {"memberglobfilter": members} if members else {}
+    format = "delta" if listing.table else format or format_of(files, options)
     proposal = Proposal({"format": format, "path": ("s3a:/" if in_bucket else "") + literal_glob(path)})
     say = proposal.reasons.append
     if listing.is_recursive:
         proposal.landing["options"] = {"recursiveFileLookup": True}
         say("Subfolders are read, since all files are in them.")
+    if members:
+        proposal.landing.setdefault("options", {})["memberGlobFilter"] = members
+        say(f"Only the members {members} of archives are read.")
     if listing.has_unread:
         say("Files in subfolders are not read, unless you set the option recursiveFileLookup.")
-    sample = sample_of(files, format, path)
+    sample = sample_of(files, format, path, options)
     if listing.table:
         names = listing.table.names
         sample.records = [

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
 from pathlib import Path
@@ -34,7 +34,7 @@ class Sample:
     is_cut: bool = False
 
 
-def sample_of(files: Sequence[File], format: str, root: Path) -> Sample:
+def sample_of(files: Sequence[File], format: str, root: Path, options: Mapping[str, str]) -> Sample:
     """Return an equal share of each file."""
     sample = Sample()
     count, size = MAX_RECORDS // len(files), MAX_CHARACTERS // len(files)
@@ -45,7 +45,7 @@ def sample_of(files: Sequence[File], format: str, root: Path) -> Sample:
             elif format == "avro":
                 _add_avro(sample, file, count, root)
             else:
-                _add_texts(sample, file, count, size, format)
+                _add_texts(sample, file, count, size, Settings(format, options))
         except (BrokenFileError, NotImplementedError, OSError, ValueError, OverflowError) as error:
             sample.faults.append(f"{file.path.name}: {error}")
     if not sample.records:
@@ -54,14 +54,14 @@ def sample_of(files: Sequence[File], format: str, root: Path) -> Sample:
     return sample
 
 
-def _add_texts(sample: Sample, file: File, count: int, size: int, format: str) -> None:
+def _add_texts(sample: Sample, file: File, count: int, size: int, settings: Settings) -> None:
     end = len(sample.records) + count
-    for _, text in texts_of(file, Settings(format)):
+    for _, text in texts_of(file, settings):
         if size <= 0 or len(sample.records) >= end:
             sample.is_cut = True
             return
         chunks = list(_first_chunks(sample, file, text, size))
-        _add_text(sample, file, chunks, end - len(sample.records), size, format)
+        _add_text(sample, file, chunks, end - len(sample.records), size, settings.format)
         size -= sum(map(len, chunks))
 
 

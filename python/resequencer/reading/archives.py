@@ -6,6 +6,7 @@ import tarfile
 import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from fnmatch import fnmatchcase
 from functools import partial
 from itertools import chain
 from pathlib import PurePosixPath
@@ -53,7 +54,8 @@ def texts_of(file: File, settings: Settings) -> Iterator[Text]:
         budget = _Budget(file.limit)
         for name, size, chunks in (_zip_members if file.head().startswith(_ZIP) else _tar_members)(file):
             path = PurePosixPath(name.replace("\\", "/"))
-            if size and not any(part[0] in "_." and part != ".." for part in path.parts):
+            is_hidden = any(part[0] in "_." and part != ".." for part in path.parts)
+            if size and not is_hidden and fnmatchcase(path.name, settings.option("memberglobfilter") or "*"):
                 budget.spend(size)
                 yield (
                     str(path).encode(errors="replace").decode(),
@@ -123,11 +125,15 @@ def _tar_members(file: File) -> Iterator[_Member]:
         _reading("tar archive"),
         tarfile.open(fileobj=stream, mode="r|", tarinfo=_StrictHeader, ignore_zeros=True) as archive,
     ):
+        end = 0
         for member in archive:
+            end = archive.offset
             if member.size < 0:
                 raise tarfile.ReadError("a size is negative")
             if member.isfile() and (content := archive.extractfile(member)):
                 yield member.name, member.size, _chunks(content, "tar archive")
+        if archive.offset == end:
+            raise tarfile.ReadError("its end marker is missing")
 
 
 def _zip_members(file: File) -> Iterator[_Member]:

@@ -42,10 +42,9 @@ class Layer:
 
 def compression_in(head: bytes, ending: str = "") -> str | None:
     """Return the name of a compression or None, by the first bytes and the ending of the file's name."""
-    # Hadoop's container has no signature. It begins with the size of a block.
-    if ending.lower().endswith("snappy") and head < b"\x08":
-        return "Snappy"
-    return next((name for name, magic in _MAGIC.items() if magic.match(head)), None)
+    # Hadoop's container has no signature.
+    by_name = "Snappy" if ending.lower().endswith("snappy") else None
+    return next((name for name, magic in _MAGIC.items() if magic.match(head)), by_name)
 
 
 def measure(compression: str, chunks: Callable[[], Iterable[bytes]], limit: int) -> Layer:
@@ -103,10 +102,10 @@ def _pieces(compression: str, chunks: Iterable[bytes]) -> Iterator[bytes | None]
             yield from _members(zstd.ZstdDecompressor, chunks)
         except zstd.ZstdError as error:
             raise OSError(str(error)) from error
+    elif compression == "bzip2":
+        yield from _members(bz2.BZ2Decompressor, chunks)
     else:
-        yield from _members(
-            bz2.BZ2Decompressor if compression == "bzip2" else lambda: zlib.decompressobj(31), chunks
-        )
+        yield from _members(lambda: zlib.decompressobj(31), chunks)
 
 
 def _members(decompressor: Callable[[], Any], chunks: Iterable[bytes]) -> Iterator[bytes | None]:

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from dataclasses import replace
 from urllib.parse import unquote
 
 from resequencer.reading.archives import texts_of
 from resequencer.reading.content import UNDECODED, BrokenFileError, File
 from resequencer.reading.csv_records import csv_records
 from resequencer.reading.json_records import json_records
-from resequencer.reading.lines import text_records
+from resequencer.reading.lines import lines_of, text_records
 from resequencer.reading.model import Record, Settings
 
 BROKEN = "the file cannot be read to its end"
@@ -43,6 +45,11 @@ def records_of(file: File, settings: Settings, escape: str | None = None) -> Ite
 
 
 def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: str | None) -> Iterator[Record]:
+    line_end = settings.options.get("linesep", "\n")
+    if settings.format != "text" and line_end.strip("\r\n"):
+        lines = lines_of(chunks, settings.max_record_size, re.compile(f"({re.escape(line_end)})"))
+        chunks = (f"{text}\n" if end else text for _, text, end in lines)
+        settings = replace(settings, options={**settings.options, "linesep": "\n"})
     if settings.format == "csv":
         records = csv_records(chunks, settings, escape)
     else:

@@ -19,7 +19,8 @@ def first_sheet(stream: IO[bytes], settings: Settings) -> Iterator[str]:
     from openpyxl import load_workbook  # slow to import
 
     warnings.filterwarnings("ignore", module="openpyxl")
-    sheet = load_workbook(stream, read_only=True, data_only=True, keep_links=False).worksheets[0]
+    sheets = load_workbook(stream, read_only=True, data_only=True, keep_links=False).worksheets
+    sheet = next((one for one in sheets if one.sheet_state == "visible"), sheets[0])
     # Some writers state a wrong size, which would hide rows.
     sheet.reset_dimensions()
     dialect, line_end = given_dialect(settings), settings.option("linesep") or "\n"
@@ -40,9 +41,15 @@ def _cells(values: Sequence[object], dialect: Dialect) -> list[str]:
 
 
 def _text(value: object) -> str:
-    if isinstance(value, float) and value.is_integer():
+    if isinstance(value, float) and value.is_integer() and abs(value) < 2**53:
         return str(int(value))
-    return "" if value is None else str(value).lower() if isinstance(value, bool) else str(value)
+    return (
+        ""
+        if value is None
+        else str(value).lower()
+        if isinstance(value, bool)
+        else str(value).replace("_x000D_", "\r")
+    )
 
 
 def _quoted(text: str, dialect: Dialect) -> str:

@@ -19,10 +19,10 @@ class SchemaError(Exception):
 
 
 def of_file(path: Path) -> dict[str, Any]:
-    """Return the schema in a .proto file or a descriptor set. Imports are found from the file's folder."""
+    """Return the schema in a .proto file or a descriptor set. Imports start in its folder or above."""
     try:
         files = (
-            _compiled(path.parent, path.name)
+            _compiled(path.parent, path.name, path.absolute().parents)
             if path.suffix == ".proto"
             else FileDescriptorSet.FromString(path.read_bytes()).file
         )
@@ -50,7 +50,7 @@ def of_registry(texts: Mapping[str, str], main: str) -> dict[str, Any]:
     return _schema(files, main)
 
 
-def _compiled(folder: Path, name: str) -> Any:
+def _compiled(folder: Path, name: str, above: Iterable[Path] = ()) -> Any:
     with TemporaryDirectory(prefix="resequencer-") as work:
         known, result = Path(work, "known"), Path(work, "result")
         known.write_bytes(FileDescriptorSet(file=_well_known().values()).SerializeToString())
@@ -59,6 +59,7 @@ def _compiled(folder: Path, name: str) -> Any:
             "-Pm",
             "grpc_tools.protoc",
             "-I.",
+            *(f"-I{one}" for one in above),
             "--include_imports",
             f"--descriptor_set_in={known}",
         ]
@@ -92,18 +93,24 @@ def _schema(files: Mapping[str, Any], main: str) -> dict[str, Any]:
             raise SchemaError(f"the import {name} is missing. A descriptor set needs --include_imports")
         known[name].name = name
         needed += [other for other in known[name].dependency if other not in needed]
-    messages = dict(_messages(known[main].message_type, known[main].package, ()))
+    # Java's serializer does not count the entries of maps as nested messages. Python's does.
+    types, package = known[main].message_type, known[main].package
+    messages = dict([*_messages(types, package, (), True), *_messages(types, package, (), False)])
     if not messages:
         raise SchemaError(f"{main} defines no message")
     described = FileDescriptorSet(file=[known[name] for name in reversed(needed)])
     return {"format": "protobuf", "text": described.SerializeToString().hex(), "messages": messages}
 
 
-def _messages(types: Iterable[Any], scope: str, above: tuple[int, ...]) -> Iterator[tuple[str, str]]:
-    for index, message in enumerate(one for one in types if not one.options.map_entry):
+def _messages(
+    types: Iterable[Any], scope: str, above: tuple[int, ...], counts_maps: bool
+) -> Iterator[tuple[str, str]]:
+    for index, message in enumerate(one for one in types if counts_maps or not one.options.map_entry):
+        if message.options.map_entry:
+            continue
         name, path = f"{scope}.{message.name}".lstrip("."), (*above, index)
         yield "00" if path == (0,) else b"".join(map(_zigzag, (len(path), *path))).hex(), name
-        yield from _messages(message.nested_type, name, path)
+        yield from _messages(message.nested_type, name, path, counts_maps)
 
 
 def _zigzag(number: int) -> bytes:

@@ -122,15 +122,19 @@ def test_local_schemas_with_and_without_a_frame(project, broker, tmp_path, forma
             serialized(url, format, 0),
             serialized(url, format, 1)[7 if format == "protobuf" else 5 :],
         )
-    broker.send(format, (0, "a", framed), (0, "a", bare))
+    broker.send(format, (0, "a", framed), (0, "a", framed))
+    landing = broker.landing(subscribe=format)
     value = {"format": format} | ({"message": "shop.Change"} if format == "protobuf" else {})
     if format != "json":
         files = [tmp_path / f"{version}.{'avsc' if format == 'avro' else 'proto'}" for version in (0, 1)]
         for file, text in zip(files, AVRO if format == "avro" else PROTO, strict=True):
             file.write_text(text)
         value |= {"schemas": {1: str(files[0])}, "schema": str(files[1])}
-    rows = project.take_in("body", landing=broker.landing(subscribe=format) | {"value": value})
-    assert [json.loads(row.body) for row in rows] == VALUES
+        for wrong, said in (({}, "framed: false"), ({9: str(files[0])}, "no schema for 2 new values")):
+            assert said in project.refusal(*ARRIVALS, landing=landing | {"value": value | {"schemas": wrong}})
+    broker.send(format, (0, "a", bare))
+    rows = project.take_in("body", landing=landing | {"value": value})
+    assert [json.loads(row.body) for row in rows] == [VALUES[0], *VALUES]
 
 
 def test_references_become_part_of_the_schema():
