@@ -6,7 +6,7 @@
     {%- do check_lake_location() if execute -%}
     {%- set ours = [] -%}
     {%- for resource in selected_resources if resource.split('.')[1] == 'resequencer' -%}{%- do ours.append(resource) -%}{%- endfor -%}
-    {%- if execute and not ours and flags.WHICH != 'run-operation' -%}{%- do return('') -%}{%- endif -%}
+    {%- if execute and not ours and not is_retry() and flags.WHICH != 'run-operation' -%}{%- do return('') -%}{%- endif -%}
     {%- do check_spark_version(run_query('select version()').rows[0][0]) if execute -%}
     {%- do validate_settings() -%}
     {%- if execute -%}

@@ -139,3 +139,17 @@
         ) -%}
     {%- endif -%}
 {%- endmacro %}
+
+{% macro check_deferred_inputs() -%}
+    {#- Stops a model that would mix the positions of two lakes: it would read from the other schema what this one stores itself. -#}
+    {%- for name, stored in {
+        'resequencer__arrivals': 'resequencer__arrivals', 'stg_resequencer__records': 'resequencer__arrivals',
+        'int_resequencer__routed': 'resequencer__arrivals', 'resequencer__inputs': 'resequencer__inputs',
+        'resequencer__messagebox': 'resequencer__messagebox',
+    }.items() if is_deferred(graph.nodes.get('model.resequencer.' ~ name, {})) and (model_relation(stored) or stored == model.name) -%}
+        {%- do setting_error(
+            '--defer', 'reads ' ~ name ~ ' from the other schema, but this schema stores its own ' ~ stored,
+            'run with --select +' ~ model.name
+        ) if (name, model.name) != ('int_resequencer__routed', 'resequencer__messagebox') -%}
+    {%- endfor -%}
+{%- endmacro %}

@@ -28,11 +28,13 @@
         A filter that fails the write if another run has committed since this one was compiled. The write would otherwise build on old state
         and replace the other run's partitions. `newest` is a query of the highest number in the table, and `number` is the one that this
         run writes. Two overlapping writes conflict anyway, on a partition that both write. A table without a number is empty, or is a
-        fixture of a unit test.
+        fixture of a unit test. With `or` instead of `if`, Spark would move the error in front of two such filters.
     -#}
-where
-    coalesce(({{ newest }}), {{ number - 1 }}) = {{ number - 1 }}
-    or raise_error('Another run wrote to this table meanwhile. This one has changed nothing in it, and nothing is lost: run again.') is null
+where if(
+    coalesce(({{ newest }}), {{ number - 1 }}) = {{ number - 1 }},
+    true,
+    raise_error('Another run wrote to this table meanwhile. This one has changed nothing in it, and nothing is lost: run again.')
+)
 {%- endmacro %}
 
 {% macro set_commit_metadata(batch) -%}

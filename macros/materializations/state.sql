@@ -5,6 +5,7 @@
 {% materialization resequencer_state, default -%}
     {%- set table, existing = this.incorporate(type='table'), load_relation(this) -%}
     {%- set write = planned_write() -%}
+    {%- do check_deferred_inputs() if model.name in ['resequencer__ledger', 'resequencer__messagebox'] -%}
     {%- do tune_spark_for_steps() if model.extra_ctes else require_spark_conf() -%}
     {%- set leftovers = scratch_tables(this) if not is_empty_run() else {} -%}
     {%- do run_hooks(pre_hooks) if not is_empty_run() -%}
@@ -30,7 +31,8 @@
         {%- do apply_grants(table, config.get('grants'), should_revoke=existing is not none) -%}
         {%- do run_hooks(post_hooks) -%}
     {%- endif -%}
-    {%- do restore_tuning() if config.get('partition_by') -%}
+    {#- Another model may be computing its steps in this session. -#}
+    {%- do restore_tuning() if config.get('partition_by') and not run_cache().get('steps', {}).values() | list | select | list -%}
     {%- do tune_spark_for_lake() if model.name == 'resequencer__ledger' and builds_only_package() -%}
     {%- do release_spark_conf() -%}
     {%- do return({'relations': [table]}) -%}
@@ -55,7 +57,7 @@
         select * from {{ this }} where {{ is_new }}
         {%- endif %}
     {%- endset -%}
-    {%- call statement('main') -%}
+    {%- call main_statement() -%}
         insert into {{ this }} replace where {{ [is_new, write.replaces] | select | join(' or ') }}
         {{ guarded_rows(rows, write.number) }}
     {%- endcall -%}
@@ -72,11 +74,17 @@
         'create or replace table' if is_unfinished else 'create table /* unless another run has */',
         'select * from (' ~ query ~ '\n) limit 0' if starts_empty else query
     ) -%}
+    {%- set newest = run_query('describe history ' ~ this ~ ' limit 1').rows[0] if is_unfinished else none -%}
+    {%- if newest and newest['version'] and 'REPLACE TABLE' in newest['operation'] -%}
+        {#- The files were those of a run at work, which has committed after the last look. -#}
+        {%- do run_query('restore table ' ~ this ~ ' to version as of ' ~ (newest['version'] | int - 1)) -%}
+        {%- do exceptions.raise_compiler_error('Another run has created ' ~ this ~ ' meanwhile. Nothing is lost: run again.') -%}
+    {%- endif -%}
     {%- do insert_batch(query, write) if write and starts_empty -%}
 {%- endmacro %}
 
 {% macro _create_table(command, query) -%}
-    {%- call statement('main') -%}
+    {%- call main_statement() -%}
         {{ command }} {{ this }} {{ delta_table_clauses(model) }}
         as {{ query }}
     {%- endcall -%}

@@ -23,9 +23,9 @@
         {%- call noop_statement('main', 'UNCHANGED') -%}{{ query }}{%- endcall -%}
     {%- else -%}
         {%- do prepare() if prepare -%}
-        {%- do get_assert_columns_equivalent(query) if config.get('contract').enforced -%}
+        {%- do get_assert_columns_equivalent(resequencer.escaped_for_adapter(query)) if config.get('contract').enforced -%}
         {%- do adapter.drop_relation(existing) if existing is not none and not existing.is_view -%}
-        {%- call statement('main') -%}
+        {%- call resequencer.main_statement() -%}
             create or replace view {{ view }} {{ resequencer._commented_columns(query) if config.persist_column_docs() }}
             {{ 'comment ' ~ resequencer.sql_text(model.description) if config.persist_relation_docs() }}
             tblproperties ('dbt.view_definition' = '{{ definition }}')
@@ -65,7 +65,7 @@
 {% macro _commented_columns(query) -%}
     {#- The view's column list. Descriptions are cut to the 256 characters that a Hive metastore allows. -#}
     {%- set columns = [] -%}
-    {%- for name in get_columns_in_query(query) -%}
+    {%- for name in get_columns_in_query(resequencer.escaped_for_adapter(query)) -%}
         {%- set text = model.columns.get(name, {}).get('description', '') | truncate(256, true, '…', 0) -%}
         {%- do columns.append(resequencer.quoted_name(name) ~ (' comment ' ~ resequencer.sql_text(text) if text)) -%}
     {%- endfor -%}

@@ -17,7 +17,7 @@
 {% macro is_built_in_this_run(table) -%}
     {#- Whether this run builds the table of a setting. The start hook cannot check it then, and leaves that to the model that reads it. -#}
     {%- set node = run_cache().get('node of ' ~ table) -%}
-    {%- do return(node is not none and flags.WHICH in ['run', 'build'] and node.unique_id in selected_resources) -%}
+    {%- do return(node is not none and flags.WHICH in ['run', 'build'] and (node.unique_id in selected_resources or is_retry())) -%}
 {%- endmacro %}
 
 {% macro is_never_built(table) -%}

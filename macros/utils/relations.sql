@@ -36,6 +36,11 @@
     ) -%}
 {%- endmacro %}
 
+{% macro is_retry() -%}
+    {#- dbt retry does not tell which nodes it has selected. -#}
+    {%- do return(flags.WHICH in ['run', 'build'] and not selected_resources) -%}
+{%- endmacro %}
+
 {% macro is_empty_run() -%}
     {#- Whether dbt runs with --empty. ref() then gives no rows. -#}
     {%- do return(invocation_args_dict.get('empty', false)) -%}

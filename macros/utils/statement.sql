@@ -1,11 +1,17 @@
-{% macro statement(name=none, fetch_result=false, auto_begin=true, language='sql') -%}
-    {#- dbt's macro, for this package's nodes only. dbt-glue pastes a statement into a Python literal, which would undo its escapes. -#}
-    {%- if execute -%}
-        {%- set text = caller() -%}
-        {%- call dbt.statement(name, fetch_result, auto_begin, language) -%}
-            {{- text.replace('\\', '\\\\').replace("'", "\\'") if target.type == 'glue' else text -}}
-        {%- endcall -%}
-    {%- endif -%}
+{% macro run_query(sql) -%}
+    {#- dbt's macro, for this package's nodes only. -#}
+    {%- do return(dbt.run_query(resequencer.escaped_for_adapter(sql))) -%}
+{%- endmacro %}
+
+{% macro escaped_for_adapter(sql) -%}
+    {#- dbt-glue pastes a statement into a Python literal, which would undo its escapes. -#}
+    {%- do return(sql.replace('\\', '\\\\').replace("'", "\\'") if target.type == 'glue' else sql) -%}
+{%- endmacro %}
+
+{% macro main_statement() -%}
+    {#- Runs the text of a `call` block as a materialization's statement. -#}
+    {%- set sql = resequencer.escaped_for_adapter(caller()) -%}
+    {%- call statement('main') -%}{{ sql }}{%- endcall -%}
 {%- endmacro %}
 
 {% macro check_statement_text() -%}

@@ -37,7 +37,16 @@ def named_by_dbt(project: Path, for_dbt: Sequence[str]) -> dict[str, str]:
         return {}
     from dbt.cli.main import dbtRunner
 
-    parsed: Any = dbtRunner().invoke(["--log-level=none", "parse", f"--project-dir={project}", *for_dbt])
+    parsed: Any = dbtRunner().invoke(
+        [
+            "--log-level=none",
+            "parse",
+            f"--project-dir={project}",
+            "--no-write-json",
+            "--target-path=target/names",
+            *for_dbt,
+        ]
+    )
     if not parsed.success:
         raise ProcessorError(f"dbt cannot parse the project: {parsed.exception}")
     # A run may have enabled further models with --vars.

@@ -10,7 +10,7 @@ import sys
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
-from unittest.mock import Mock
+from unittest.mock import MagicMock, Mock
 
 import jsonschema
 import pytest
@@ -205,7 +205,7 @@ def test_an_export_that_a_glob_matches_is_refused(call, monkeypatch, setting, pa
 @pytest.mark.parametrize(("outlet", "first"), [("released", "sequence_id"), ("host_queue", "host")])
 def test_passthrough_columns_do_not_change_the_order(monkeypatch, outlet, first):
     monkeypatch.setattr("pyspark.sql.functions.col", lambda name: Mock(asc_nulls_last=lambda: name))
-    lake = Mock()
+    lake = MagicMock()
     lake.spark.table.return_value.columns = ["sequence_id", "release_position", "host", "queue_position"]
     given = SimpleNamespace(outlet=outlet, columns=None, sequence=None, ruleset=None)
     assert selection(lake, given)[1][0] == first

@@ -14,8 +14,8 @@ from resequencer.relations import named_by_dbt
 
 def test_a_statement_survives_the_python_literal_of_glue(call_macro):
     query, sent = "select '\\\\d' rlike ''" + "'\\''", []
-    dbt = SimpleNamespace(statement=lambda *_, caller: sent.append(caller()) or "")
-    call_macro("statement", context={"target": {"type": "glue"}, "dbt": dbt}, caller=lambda: query)
+    dbt = SimpleNamespace(run_query=sent.append)
+    call_macro("run_query", context={"target": {"type": "glue"}, "dbt": dbt}, sql=query)
     assert ast.literal_eval("'" * 3 + sent[0] + "'" * 3) == query
 
 

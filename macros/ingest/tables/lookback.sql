@@ -10,7 +10,7 @@
           missed_by        the batch that loads the rows that earlier batches missed: the rebuild itself
           found            how many such rows this batch loads
     -#}
-    {%- set records, ledger, from = model_relation('stg_resequencer__records'), model_relation('resequencer__ledger'),
+    {%- set records, ledger, from = readable_relation('stg_resequencer__records'), model_relation('resequencer__ledger'),
         batch.arrivals_from -%}
     {%- if settings().arrivals_relation is none or from is none or records is none -%}
         {%- do return({'looks_back': false, 'found': 0}) -%}

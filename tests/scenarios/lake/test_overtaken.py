@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from tests.support.compiled import CLOCK
 from tests.support.manifests import Edit
+from tests.support.process import tables_of
 from tests.support.project import Project
 from tests.support.records import message
 
@@ -66,4 +67,20 @@ def test_a_table_that_another_first_run_creates_is_not_replaced(project: Project
     assert "Another run wrote to this table at the same time and committed first" in project.refusal(
         *ARRIVALS, as_of=CLOCK
     )
+    assert project.query("select * from {s}.resequencer__arrivals") == [(1,)]
+
+
+def test_a_first_run_that_commits_late_keeps_its_rows(project: Project) -> None:
+    """Its files look like those of a killed run."""
+    project.query("create schema {s}")
+    (tables_of(project) / "resequencer__arrivals/kind=file").mkdir(parents=True)
+
+    def commit(event):
+        if event.info.name == "SQLQuery" and "create or replace table" in event.data.sql:
+            project.query(
+                "create or replace table {s}.resequencer__arrivals using delta as select 1 as others"
+            )
+
+    project.callbacks = [commit]
+    assert "Another run has created" in project.refusal(*ARRIVALS, as_of=CLOCK)
     assert project.query("select * from {s}.resequencer__arrivals") == [(1,)]

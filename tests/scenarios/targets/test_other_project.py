@@ -210,6 +210,15 @@ def test_a_deferred_run_reads_the_other_schema_and_never_writes_it(other: Projec
     assert events(trial) == ["order-1/1 created"]
     assert commits(production) == before
     assert not (tables_of(trial) / "resequencer__arrivals").exists()
+    mixed = trial.refusal(
+        "--defer",
+        "--state",
+        str(tmp_path / "state"),
+        "--select",
+        "resequencer__arrivals",
+        "resequencer__ledger",
+    )
+    assert "but this schema stores its own resequencer__arrivals" in mixed
 
 
 @pytest.mark.long(part="targets")

@@ -1,4 +1,7 @@
-"""The package on stock dbt-spark, in a process that cannot import the bundled adapter or any of our Python."""
+"""The package on stock dbt-spark, in a process that cannot import the bundled adapter or any of our Python.
+
+The session has only Delta enabled. The second run is a `dbt retry`.
+"""
 
 import json
 import os
@@ -16,12 +19,23 @@ from tests.support.warm_spark import ATTACH, warm_spark
 DBT = """
 import sys
 sys.modules["resequencer"] = sys.modules["dbt.adapters.sparksession"] = None
+for name in filter(spark.conf.isModifiable, spark.conf.getAll):
+    if name != "spark.sql.catalog.spark_catalog":
+        spark.conf.unset(name)
 from dbt.cli.main import dbtRunner
 assert dbtRunner().invoke(sys.argv[1:]).success
 assert spark.conf.get("spark.sql.legacy.inlineCTEInCommands") == "false"
 assert not [name for name in spark.conf.getAll if name.startswith("resequencer.")]
 """
 VIEWS = ("released", "pending")
+
+
+def mark_as_failed(models, file):
+    ran = json.loads(file.read_text())
+    for result in ran["results"]:
+        if result["unique_id"].endswith(tuple(models)):
+            result["status"] = "error"
+    file.write_text(json.dumps(ran))
 
 
 def test_stock_dbt_spark_gives_what_the_bundled_adapter_gives(project, new_project, tmp_path):
@@ -33,7 +47,7 @@ def test_stock_dbt_spark_gives_what_the_bundled_adapter_gives(project, new_proje
     }
     settings = {"landing": {"format": "json", "path": str(project.landing)}, **project.variables}
     arguments = [
-        "run", "--target", "plain", "--target-path", tmp_path / "target", "--log-level-file", "none", "--no-write-json",
+        "--profiles-dir", "integration_tests", "--target-path", tmp_path / "target", "--log-level-file", "none",
         "--vars", json.dumps({f"resequencer__{name}": value for name, value in settings.items()}),
     ]  # fmt: skip
     runs = [
@@ -48,14 +62,18 @@ def test_stock_dbt_spark_gives_what_the_bundled_adapter_gives(project, new_proje
             stock.query(
                 f"create table {{s}}.resequencer__ledger__step_{batch}_0123abcd_1 (n int) using parquet"
             )
+        command = ["retry"] if number else ["run", "--select", *models]
+        if number:
+            mark_as_failed(models, tmp_path / "target/run_results.json")
         count_runs()
         with warm_spark(project) as gateway:
             done = subprocess.run(
-                [sys.executable, "-c", ATTACH + DBT, *arguments, "--select", *models],
+                [sys.executable, "-c", ATTACH + DBT, *command, *arguments],
                 cwd=ROOT, env={**os.environ, **gateway, "RESEQUENCER_SCHEMA": stock.schema}, capture_output=True, text=True,
             )  # fmt: skip
         assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-1000:]
         assert "Registered adapter: spark=" in done.stdout
+        assert f"batch {number + 1}: " in done.stdout
         numbers = stock.query(
             "select sequence_number from {s}.resequencer__released order by release_position"
         )

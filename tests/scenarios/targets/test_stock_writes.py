@@ -15,8 +15,6 @@ from tests.support.s3 import s3_server
 
 from resequencer.cli.main import main
 
-pytestmark = pytest.mark.long(part="versions")
-
 LEDGER = ("--select", "+resequencer__ledger")
 IN_ORDER = [(number, number) for number in (1, 2, 3, 4)]
 # The files that a run begins, in this order.
@@ -51,6 +49,7 @@ def decided(project, tables):
     )
 
 
+@pytest.mark.long(part="versions")
 def test_stock_dbt_spark_is_killed_at_each_write(project, tmp_path):
     victim = ProcessProject.on_stock(tmp_path / "stock", project.landing)
     for name, numbers in (("a", (2, 1, 4)), ("b", (3,))):
@@ -63,6 +62,7 @@ def test_stock_dbt_spark_is_killed_at_each_write(project, tmp_path):
     assert not list(victim.warehouse().glob("*__step_*"))
 
 
+@pytest.mark.long(part="versions")
 def test_a_lake_in_s3_is_killed_at_each_write(project, tmp_path, monkeypatch):
     with s3_server(tmp_path / "s3", monkeypatch) as s3:
         victim = ProcessProject.in_lake(
@@ -82,6 +82,7 @@ def test_a_lake_in_s3_is_killed_at_each_write(project, tmp_path, monkeypatch):
     assert decided(project, tmp_path / "copy") == IN_ORDER
 
 
+@pytest.mark.integration
 def test_init_reads_a_bucket(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     with s3_server(tmp_path / "s3", monkeypatch) as s3:
@@ -100,6 +101,7 @@ def test_init_reads_a_bucket(tmp_path, monkeypatch, capsys):
     assert "'RESEQUENCER_TARGET', 's3'" in (tmp_path / "profiles.yml").read_text()
 
 
+@pytest.mark.long(part="versions")
 def test_of_two_simultaneous_runs_one_commits(project, tmp_path):
     """Each has its own metastore. Both are paused as they begin the ledger's write, and then continue together."""
     one = ProcessProject.on_stock(tmp_path / "one", project.landing)
