@@ -16,6 +16,7 @@ d-plain        d on stock dbt-spark with only Delta set    d on this project's a
 d-rewrite      d without the adapter's SQL rewriting       d with it                       1,000          1.1
 delta          a run after 1,000 commits of a Delta source the same after 100              100            1.2
 k-avro         a run over a topic of Avro values           the same values in JSON         1,000,000      1.3
+state          latest_state with 10,000 changes            a hand-written Delta merge      1,000,000      2
 a10, a1000     a run with 10 or 1,000 rulesets             a run with one ruleset          1,000,000      1.1, 1.4
 amix           the extra cost, over one ruleset, of a      the sort                        1,000,000      1
                third each of numbers, keys and sessions
@@ -116,12 +117,13 @@ from bench import (
     processors,
     report,
     sources,
+    state,
 )
 from bench.lake import ROOT, Lake
 
 MILLION = 1_000_000
 ROWS = {
-    "a": 2 * MILLION, "a-plain": MILLION, "d-plain": 0, "d-rewrite": 0, "delta": 0, "k-avro": MILLION,
+    "a": 2 * MILLION, "a-plain": MILLION, "d-plain": 0, "d-rewrite": 0, "delta": 0, "k-avro": MILLION, "state": MILLION,
     "a10": MILLION, "a1000": MILLION, "amix": MILLION, "a+": MILLION, "a-cold": MILLION, "b": 2 * MILLION,
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "m10k/m10": MILLION, "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
@@ -201,6 +203,8 @@ def main() -> None:
             add(sources.after_many_commits(lake, rounds))
         if "k-avro" in chosen:
             add(sources.avro_against_json(lake, counts["k-avro"], rounds))
+        if "state" in chosen:
+            add(state.against_merge(lake, counts["state"], rounds))
         if rows := [row for row in GROUPS["rulesets"] if row in chosen]:
             add(*measures.with_rulesets(lake, counts[rows[0]], rounds, rows))
         if "a+" in chosen:

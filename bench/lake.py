@@ -49,12 +49,14 @@ class Lake:
         """The folder for dbt's compiled files and run results."""
         return self.home / "target" / project.name
 
-    def execution(self, model: str, *phases: str) -> float:
+    def execution(self, model: str, *phases: str, project: Path = ROOT) -> float:
         """Seconds that a model spent in the given phases of the last command.
 
         The default phase is its execution, which excludes compiling and includes hooks.
         """
-        (result,) = (one for one in _run_results(self.target()) if one["unique_id"].endswith(f".{model}"))
+        (result,) = (
+            one for one in _run_results(self.target(project)) if one["unique_id"].endswith(f".{model}")
+        )
         return sum(
             (
                 datetime.fromisoformat(timing["completed_at"]) - datetime.fromisoformat(timing["started_at"])
