@@ -11,6 +11,8 @@ flags:
   send_anonymous_usage_stats: false
   # On an empty lake, this keeps `dbt build -s +order_events` from running tests that read unbuilt models.
   indirect_selection: buildable
+  # Otherwise dbt warns that the package reads a model of this project.
+  require_ref_searches_node_package_before_root: true
 
 models:
   resequencer_integration_tests:

@@ -187,7 +187,7 @@ def test_a_model_of_the_project_is_the_input(fed: Project) -> None:
     assert events(fed) == SEEDED
 
     fed.query(
-        "insert into {s}.stg_order_changes values (7, 'order-2', 4, 'closed', timestamp'2026-01-01 00:40:00')"
+        "insert into {s}.stg_order_changes values (7, 'order-2', 4, 'closed', false, timestamp'2026-01-01 00:40:00')"
     )
     before = commits(fed)
     fed.run("--empty", "--full-refresh", "--select", "+resequencer__released,package:resequencer")

@@ -563,15 +563,20 @@ def test_wrong_settings(call_macro, project: Project, wrong: dict[str, Any], tol
     """Calls the start hook without a run, so that all cases share one parse of the project."""
     project.land("a.json", [message(1, 0)])
     project.start_spark()
-    # With a schema, the hook checks the columns. Without one, the ingest does.
     landing = {"format": "json", "path": str(project.landing), "schema": "body string, sequence_number int"}
     variables = {f"resequencer__{name}": value for name, value in ({"landing": landing} | wrong).items()}
+
+    def check():
+        call_macro("start_run", variables)
+        # The ingest checks the columns before it writes, once it knows all fields.
+        call_macro("check_columns", variables, fields=call_macro("record_fields", variables))
+
     with (
         patch("dbt.selected_resources.SELECTED_RESOURCES", ["model.resequencer.resequencer__ledger"]),
         FACTORY.lookup_adapter("sparksession").connection_named("hook"),
         pytest.raises(CompilationError) as raised,
     ):
-        call_macro("start_run", variables)
+        check()
     for words in [*told, "Fix: "]:
         assert words in str(raised.value)
 
