@@ -96,6 +96,8 @@ def test_every_make_target_exists() -> None:
     ],
 )
 def test_every_settings_example_is_valid(call_macro, example: str) -> None:
-    settings = yaml.safe_load(example)
+    # This project lacks the reader's models.
+    settings = yaml.safe_load(re.sub(r"{{ ref\('(\w+)'\) }}", r"shop.\1", example))
+    settings = settings.get("vars", settings)
     assert set(settings) <= set(call_macro("known_settings"))
     assert call_macro("parse_settings", variables=settings)["rulesets"]

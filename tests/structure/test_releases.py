@@ -75,6 +75,4 @@ def test_the_range_of_dbt_is_the_one_that_is_tested() -> None:
     assert tested is not None
     assert first == f">={tested[1]}"
     page = (ROOT / "docs" / "deployment.md").read_text(encoding="utf-8")
-    assert (
-        f"dbt-core {tested[1]}, and `require-dbt-version` excludes {end.removeprefix('<')} and later." in page
-    )
+    assert f"dbt-core {tested[1]}.\n`require-dbt-version` excludes {end.removeprefix('<')} and later." in page
