@@ -191,15 +191,16 @@ class Box:
         path.write_text("".join(f"{json.dumps(one)}\n" for one in definitions))
         self.project.variables["subscriptions"] = {"format": "json", "path": str(path)}
 
-    def check_runs(self, runs: Sequence[Run]) -> None:
+    def check_runs(self, runs: Sequence[Run], rebuilds: bool = True) -> None:
         """After each run, and after a rebuild, the tables are what the simulator says."""
         for run, wanted in zip(runs, run_by_run(runs), strict=True):
             self.run(run)
             found = differences(self.seen(), expected(wanted))
             assert not found, f"at {run.clock}: {found}"
-        self.again(runs[-1], "--full-refresh")
-        found = differences(self.seen(), expected(rebuilt(runs)))
-        assert not found, f"rebuilt: {found}"
+        if rebuilds:
+            self.again(runs[-1], "--full-refresh")
+            found = differences(self.seen(), expected(rebuilt(runs)))
+            assert not found, f"rebuilt: {found}"
 
     def land(self, run: Run) -> None:
         self.number += 1

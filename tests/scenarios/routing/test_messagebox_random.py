@@ -104,8 +104,9 @@ def case_of(example: str) -> str:
     return f"c{EXAMPLES_FROM + [one.number for one in EXAMPLES].index(example)}"
 
 
-def test_worked_examples(project: Project) -> None:
-    """All of them in one lake, beside 200 random cases."""
+@pytest.mark.parametrize("rebuilds", [False, pytest.param(True, marks=pytest.mark.long(part="routing"))])
+def test_worked_examples(project: Project, rebuilds: bool) -> None:
+    """All of them in one lake, beside 200 random cases. In CI, test_messagebox_retention.py has the rebuild."""
     examples = [
         *(one.runs for one in EXAMPLES),
         (MANY_KINDS,),
@@ -118,7 +119,7 @@ def test_worked_examples(project: Project) -> None:
         at_common_clocks(crowd(0, EXAMPLES_FROM, TWO_RUNS)),
     )
     box = Box(project, in_a_file=True)
-    box.check_runs(runs)
+    box.check_runs(runs, rebuilds)
     # Every change says by what, that of a routing failure's report, too.
     history = project.query("select instance_uid, changed_by from {s}.resequencer__instance_history")
     report = instance_uid(f"{case_of('27')}.m/routing-failure")

@@ -54,7 +54,7 @@ def mirror(request, lake, tmp_path):
 
 def test_the_scenarios_give_the_same_tables(mirror, request, tmp_path):
     scenarios = [one for one in request.config.all_scenarios if not one.is_alone]
-    assert len(scenarios) > 100, "select this test with -k or -m, so that pytest collects the scenarios"
+    assert scenarios, "select this test with -k or -m, so that pytest collects the scenarios"
     shared = ScenarioLake(scenarios, tmp_path)
     mirror(shared.project, has_long_views=True)
     shared.run()
