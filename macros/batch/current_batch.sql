@@ -91,7 +91,7 @@
         {%- do batch.update({'is_idle': due | length == 0 and not has_backlog(ledger, batch.previous)}) -%}
     {%- endif -%}
     {%- if batch.is_idle -%}
-        {%- do log('resequencer: nothing new and nothing due (batch ' ~ batch.previous ~ ' is still the newest)', info=true) -%}
+        {%- do log('resequencer: nothing new and nothing due (batch ' ~ batch.previous ~ ' is still the newest)', info=flags.WHICH in ['run', 'build'] and not is_empty_run()) -%}
     {%- else -%}
         {%- set carried = carried_count(ledger, batch.previous) -%}
         {%- do batch.update({'has_closed': carried.closed > 0}) -%}

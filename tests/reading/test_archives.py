@@ -107,3 +107,8 @@ def test_a_tar_that_is_cut_between_members_is_truncated():
 )
 def test_a_line_end_of_ones_own(format, text):
     assert read(zipped({"a": text.replace("\n", "~")}), format=format, options={"linesep": "~"}) == ROWS
+
+
+def test_a_record_has_the_number_of_its_row():
+    sheet = workbook([["sequence_id", "body"], ["a", "two\nlines"], [], ["b", "one"]])
+    assert [record.line for record in taken(sheet, settings_of("csv"), name="a")[1]] == [2, 4]

@@ -188,3 +188,8 @@ def test_a_readme_in_an_archive_is_left_out(tmp_path):
     (tmp_path / "a.zip").write_bytes(zipped({"README.txt": "All, of them", "a.json": json.dumps(orders())}))
     proposal = propose(tmp_path)
     assert (proposal.landing["options"], proposal.columns) == ({"memberGlobFilter": "*.json"}, COLUMNS)
+
+
+def test_records_without_a_number_are_counted(tmp_path):
+    (tmp_path / "a.csv").write_text("sequence_id,sequence_number\na,1\na,2\na,3\na,\n")
+    assert "1 record would fail without a number in sequence_number." in propose(tmp_path).reasons

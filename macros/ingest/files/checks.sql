@@ -53,7 +53,7 @@
         'Iceberg': folder.removesuffix('/data') ~ '/metadata/*.metadata.json',
     }.items() if folder and query_error('select path from binaryFile.' ~ quoted_name(path)) is none -%}
         {%- do setting_error(
-            landing.setting ~ '.format', 'is parquet, but ' ~ folder ~ ' is a table of ' ~ kind ~ ', whose files include deleted rows',
+            landing.setting ~ '.format', 'is parquet, but ' ~ folder ~ ' is a table in the ' ~ kind ~ ' format, whose files include deleted rows',
             'use {format: delta, path: ' ~ folder ~ '}' if kind == 'Delta' and landing.setting == 'resequencer__landing'
             else "register the table in Spark's catalog, and name it in "
             ~ ('resequencer__arrivals_relation' if landing.setting == 'resequencer__landing' else landing.setting ~ '.relation')

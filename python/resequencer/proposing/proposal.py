@@ -39,6 +39,10 @@ def propose(
     fields, count = fields_of(sample.records), len(sample.records)
     numbering = numbering_of(fields, count, sequence, number)
     _add_numbering(proposal, numbering, is_whole=not sample.is_cut)
+    if lacking := count - len(numbering.number.numbers):
+        proposal.reasons.append(
+            f"{_counted(lacking, 'record')} would fail without a number in {numbering.number}."
+        )
     _add_arrival(proposal, arrival_of(fields, count, arrived_at))
     if identifier := message_id_of(fields, numbering):
         _map(proposal, "message_id", identifier)

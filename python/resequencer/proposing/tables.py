@@ -35,8 +35,8 @@ def delta_table(metadata: Sequence[File], folder: Path) -> DeltaTable | None:
         return None
     if "Delta" not in kinds:
         raise ProposalError(
-            f"{folder} is a table of {min(kinds)}, and its files include deleted rows. Register it in Spark's"
-            " catalog, and set resequencer__arrivals_relation and resequencer__arrivals_cursor."
+            f"{folder} is a table in the {min(kinds)} format, and its files include deleted rows. Register it"
+            " in Spark's catalog, and set resequencer__arrivals_relation and resequencer__arrivals_cursor."
         )
     table = DeltaTable(set(), {})
     commits = sorted((file for file in metadata if file.path.stem.isdigit()), key=lambda file: file.path)

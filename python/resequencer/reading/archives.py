@@ -31,6 +31,7 @@ Text = tuple[str, Iterator[str]]
 """A member's name and its text. The name is empty for a file that is no archive."""
 _Member = tuple[str, int, Iterator[bytes]]
 
+SHEET = "first sheet"
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06")
 _LARGEST_PACKED_MEMBER = 1 << 27
 
@@ -49,7 +50,7 @@ def texts_of(file: File, settings: Settings) -> Iterator[Text]:
     if not is_archive(file):
         yield "", decoded(file, settings)
     elif _is_workbook(file):
-        yield "first sheet", _sheet(file, settings)
+        yield SHEET, _sheet(file, settings)
     else:
         budget = _Budget(file.limit)
         for name, size, chunks in (_zip_members if file.head().startswith(_ZIP) else _tar_members)(file):

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from urllib.parse import unquote
 
-from resequencer.reading.archives import texts_of
+from resequencer.reading.archives import SHEET, texts_of
 from resequencer.reading.content import UNDECODED, BrokenFileError, File
 from resequencer.reading.csv_records import csv_records
 from resequencer.reading.json_records import json_records
@@ -56,10 +56,18 @@ def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: st
         records = (json_records if settings.format == "json" else text_records)(chunks, settings)
     encoding = settings.option("encoding", "charset") or "UTF-8"
     undecoded = f"the record is not {encoding} text. Fix: set options.encoding, for example to windows-1252"
-    for record in records:
+    for record in _by_row(records) if name.endswith(f"/{SHEET}") else records:
         if not record.text.isascii() and UNDECODED.search(record.text):
             record = record._replace(json=None, fault=undecoded, is_readable=False)
         if record.fault:
             fault = UNDECODED.sub("\ufffd", record.fault)
             record = record._replace(fault=f"{fault} (file {name}, line {record.line})")
         yield record
+
+
+def _by_row(records: Iterator[Record]) -> Iterator[Record]:
+    """Number a sheet's records by row. A line break in a cell begins no row."""
+    breaks = 0
+    for record in records:
+        yield record._replace(line=record.line and record.line - breaks)
+        breaks += record.text.count("\n")

@@ -117,4 +117,4 @@ def test_the_folder_of_another_table_is_refused(project, kind, file):
     (project.landing / file).parent.mkdir()
     (project.landing / file).write_text("{}")
     project.format = "parquet"
-    assert f"is a table of {kind}" in project.start_error()
+    assert f"is a table in the {kind} format" in project.start_error()
