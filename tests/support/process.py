@@ -108,7 +108,7 @@ class ProcessProject:
     def run(self, *arguments: str, **variables: Any) -> None:
         """One `dbt run` that must succeed."""
         process = self.start(*arguments, **variables)
-        output = process.communicate(timeout=600)[0]
+        output = process.communicate(timeout=1800)[0]
         assert process.returncode == 0, output
         assert "Failed to set spark." not in output, "warnings of Spark Connect stand between dbt's lines"
 

@@ -104,7 +104,7 @@ def thrift_server(home: Path) -> Iterator[Server]:
     settings = {name: value for name, value in spark_settings(home).items() if name.endswith(kept)}
     settings |= {
         "spark.driver.memory": "2g",
-        "spark.driver.extraJavaOptions": f"{COMPILES_ONCE} -Dlog4j2.configurationFile={_LOGGING}",
+        "spark.driver.extraJavaOptions": f"{COMPILES_ONCE} -Xmn300m -Dlog4j2.configurationFile={_LOGGING}",
     }
     with _server(home, _THRIFT_SERVER, port, settings, arguments, {}) as process:
         yield Server(str(port), process.pid, home / "warehouse")

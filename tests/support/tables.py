@@ -32,7 +32,7 @@ OTHERS = [
 STORED = {
     "resequencer__ledger": "select * except (batch, properties), batch.number, batch.clock, batch.arrivals_to, properties['kind'] from {}",
     "resequencer__arrivals": "select * except (file_modified_at, ingested_at) from {}",
-    "resequencer__inputs": "select * except (record, place), to_json(record), if(kind = 'file', null, place) from {}",
+    "resequencer__inputs": "select * except (record, place), to_json(record), if(kind = 'file', null, place) as place from {}",
     "resequencer__subscription_versions": "select * from {}",
     # Nor which run decided, since who goes on after a crash is another one.
     "resequencer__messagebox": (
@@ -60,12 +60,19 @@ def table_contents(sql: Callable[[str], Any], schema: str) -> dict[str, list[str
     }
 
 
-def stored_differences(sql: Callable[[str], Any], schema: str, warehouse: Path) -> list[Any]:
-    """Rows of the tables that the schema stores that only it has, or only another lake's warehouse folder."""
+def stored_differences(
+    sql: Callable[[str], Any], schema: str, warehouse: Path, with_places: bool = True
+) -> list[Any]:
+    """Rows of the tables that the schema stores that only it has, or only another lake's warehouse folder.
+
+    A record's `place` only orders it within its file. Its value depends on how Spark has shared the files among tasks.
+    """
     rows: list[Any] = []
     stored = {row["tableName"] for row in sql(f"show tables in {schema}").collect()} & STORED.keys()
     for table in sorted(stored):
         query = STORED[table]
+        if not with_places:
+            query = f"select regexp_replace(to_json(struct(*)), 'place.:[0-9]+', '') from ({query})"
         one, other = query.format(f"{schema}.{table}"), query.format(f"delta.`{warehouse / table}`")
         rows += sql(
             f"select 'lost', * from (({one}) except all ({other}))"

@@ -34,7 +34,13 @@ def mirror(request, lake, tmp_path):
         output = {}
         if request.param == "thrift":
             port = int(stack.enter_context(thrift_server(home)).address)
-            output = {"method": "thrift", "host": "127.0.0.1", "port": port, "server_side_parameters": {}}
+            output = {
+                "method": "thrift",
+                "host": "127.0.0.1",
+                "port": port,
+                "poll_interval": 1,
+                "server_side_parameters": {},
+            }
         stock, run = ProcessProject.on_stock(home, project.landing, **output), project.run
         project.variables["python_models"] = False
 
@@ -43,7 +49,12 @@ def mirror(request, lake, tmp_path):
                 repeated = pool.submit(stock.run, *arguments, **(project.variables | variables))
                 run(*arguments, **variables)
                 repeated.result()
-            assert stored_differences(SparkSession.active().sql, project.schema, stock.warehouse()) == []
+            assert (
+                stored_differences(
+                    SparkSession.active().sql, project.schema, stock.warehouse(), with_places=False
+                )
+                == []
+            )
             assert not list(stock.warehouse().glob("*__step_*"))
 
         project.run = run_both
