@@ -75,7 +75,7 @@ explained as (
         case
             when ledger.reason not in ('last_conflict', 'expired', 'dropped') and not contains(ledger.detail, ' (file ')
                 then concat(
-                    ' (file ', concat_ws('/', files.file_path, record_lines.member),
+                    ' (file ', files.file_path, coalesce('/' || record_lines.member, ''),
                     coalesce(', {{ 'row' if has_rows else 'line' }} ' || record_lines.line, ''), ')'
                 )
         end as in_file,
