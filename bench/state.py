@@ -38,6 +38,7 @@ def against_merge(lake: Lake, keys: int, rounds: int) -> Measure:
         lake.spark.range(0, keys, max(keys // CHANGES, 1) if batch > 1 else 1).selectExpr(
             "concat('s', id) as sequence_id",
             f"{batch} as sequence_number",
+            "now() as arrived_at",
             "if(id % 97 = 0, 'd', 'u') as message_type",
             f"rpad(sha2(concat(id, '-', {batch}), 256), 100, '-') as body",
         ).write.format("delta").mode("append").saveAsTable("default.changes")
