@@ -13,7 +13,7 @@ models:
     columns:
       - name: has_gaps
         data_tests:
-          - accepted_values: {arguments: {values: [false]}}
+          - accepted_values: {arguments: {values: [false], quote: false}}
   - name: order_history
     description: Every status of each order, including those that came late.
     data_tests: [resequencer.contiguous_periods]

@@ -103,7 +103,7 @@ def test_a_merge_adds_only_its_new_rows(project, feature):
     project.query("insert into {s}.orders values (3)")
     project.query("delete from {s}.orders where id = 0")
     project.query(
-        "merge into {s}.orders using range(2, 5) as new on orders.id = new.id when matched then update set * when not matched then insert *"
+        "merge into {s}.orders using (select * from range(2, 5)) as new on orders.id = new.id when matched then update set * when not matched then insert *"
     )
     for _ in range(2):
         project.run(*ARRIVALS)

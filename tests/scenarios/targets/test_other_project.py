@@ -210,7 +210,7 @@ def test_a_deferred_run_reads_the_other_schema_and_never_writes_it(other: Projec
     assert events(trial) == ["order-1/1 created"]
     assert commits(production) == before
     assert not (tables_of(trial) / "resequencer__arrivals").exists()
-    mixed = trial.refusal(
+    mixed = replace(production, schema=f"{production.schema}_mixed").refusal(
         "--defer",
         "--state",
         str(tmp_path / "state"),
