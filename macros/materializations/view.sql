@@ -23,19 +23,35 @@
         {%- call noop_statement('main', 'UNCHANGED') -%}{{ query }}{%- endcall -%}
     {%- else -%}
         {%- do prepare() if prepare -%}
-        {%- do get_assert_columns_equivalent(resequencer.escaped_for_adapter(query)) if config.get('contract').enforced -%}
+        {%- set has_contract = config.get('contract').enforced -%}
+        {%- do get_assert_columns_equivalent(resequencer.escaped_for_adapter(query)) if has_contract and existing is not none -%}
         {%- do adapter.drop_relation(existing) if existing is not none and not existing.is_view -%}
-        {%- call resequencer.main_statement() -%}
+        {%- set creation -%}
             create or replace view {{ view }} {{ resequencer._commented_columns(query) if config.persist_column_docs() }}
             {{ 'comment ' ~ resequencer.sql_text(model.description) if config.persist_relation_docs() }}
             tblproperties ('dbt.view_definition' = '{{ definition }}')
             as {{ query }}
-        {%- endcall -%}
+        {%- endset -%}
+        {%- call resequencer.main_statement() -%}{{ creation }}{%- endcall -%}
+        {#- dbt's check would resolve the query a second time. A new view replaces nothing, so its stored columns are checked instead. -#}
+        {%- if has_contract and existing is none and not resequencer._has_listed_columns(view) -%}
+            {%- do resequencer.run_query('drop view ' ~ view) -%}
+            {%- do get_assert_columns_equivalent(resequencer.escaped_for_adapter(query)) -%}
+            {%- do resequencer.run_query(creation) -%}
+        {%- endif -%}
         {%- do resequencer.run_cache().update({'definition of ' ~ view | lower: definition}) -%}
         {%- do apply_grants(view, config.get('grants'), should_revoke=existing is not none) -%}
     {%- endif -%}
     {%- do run_hooks(post_hooks) -%}
     {%- do return({'relations': [view]}) -%}
+{%- endmacro %}
+
+{% macro _has_listed_columns(view) -%}
+    {#- Whether the catalog lists exactly the names and types of the model's YAML. -#}
+    {%- set stored, listed = {}, {} -%}
+    {%- for row in resequencer.run_query('describe ' ~ view).rows -%}{%- do stored.update({row[0]: row[1]}) -%}{%- endfor -%}
+    {%- for column in model.columns.values() -%}{%- do listed.update({column.name: column.get('data_type')}) -%}{%- endfor -%}
+    {%- do return(stored == listed) -%}
 {%- endmacro %}
 
 {% macro _view_definition(query) -%}

@@ -85,3 +85,10 @@ class TestViewsThatStandAreLeft:
         assert {r.node.name: r.status for r in results}["upper"] == RunStatus.Error
         write_file(LOWER, project.project_root, "models", "left", "lower.sql")
         assert created() == both
+
+        # A new view that breaks its contract does not stay.
+        project.run_sql(f"drop view {project.test_schema}.upper")
+        write_file("select 'x' as id, 'a' as name", project.project_root, "models", "left", "lower.sql")
+        results = run_dbt(["run", "--select", "lower", "upper"], expect_pass=False)
+        assert "data type mismatch" in results[-1].message
+        assert not project.run_sql("show views in {schema} like 'upper'", fetch="all")
