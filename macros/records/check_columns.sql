@@ -56,7 +56,7 @@
             -#}
             {%- set record = empty_referenced_record(fields, column) if path is none
                 else _empty_record({path[0]: head} if head is not none else seen) -%}
-            {%- set problem = query_error('select 1 from ' ~ record ~ ' where (' ~ expressions[column] ~ ') is null') -%}
+            {%- set problem = cached('error', query_error, ['select 1 from ' ~ record ~ ' where (' ~ expressions[column] ~ ') is null']) -%}
             {#- Spark cannot tell fields apart whose names differ only in case. A path is read from the text, where they are distinct. -#}
             {%- if problem is not none and (path is none or 'AMBIGUOUS_REFERENCE_TO_FIELDS' not in problem) -%}
                 {%- do return({'column': column, 'text': problem}) -%}

@@ -1,9 +1,20 @@
 {% macro and_tried_expressions(types) -%}
-    {#- A column _tried_… for each expression of resequencer__columns, each after a comma. -#}
+    {#-
+        A column _tried_… for each expression of resequencer__columns, each after a comma. A text has the mark +, and null becomes -.
+        So one copy of the expression tells null from an error. Spark resolves each copy in every query that reads the decoder.
+    -#}
     {%- for column in computed_columns() -%}
+        {%- set expression = with_null_key_checks(settings().columns[column]) -%}
+        {%- set marked = "coalesce('+' || cast(" ~ expression ~ " as string), '-')" -%}
         ,
-        {{ try_expression(with_null_key_checks(settings().columns[column]), types[column]) }} as _tried_{{ column }}
+        {{ try_expression(marked if types[column] == 'string' else expression, types[column]) }} as _tried_{{ column }}
     {%- endfor -%}
+{%- endmacro %}
+
+{% macro tried_value(column, type) -%}
+    {#- SQL for the result of a column's expression (and_tried_expressions). -#}
+    {%- set tried = '_tried_' ~ column -%}
+    {%- do return('case when ' ~ tried ~ " <> '-' then cast(substr(cast(" ~ tried ~ ' as binary), 2) as string) end' if type == 'string' else tried) -%}
 {%- endmacro %}
 
 {% macro try_expression(expression, type='string') -%}
@@ -59,7 +70,7 @@
             ~ ", 300), '')" -%}
     {%- endif -%}
     {#- Spark may also build a map that it cannot read back, such as one with a key of 50,000 characters. -#}
-    {%- set has_raised = expression_fails(as_text, or_gives=types[column] == 'map<string,string>') -%}
+    {%- set has_raised = 'true' if types[column] == 'string' else expression_fails(as_text, or_gives=types[column] == 'map<string,string>') -%}
     case when _is_readable and _tried_{{ column }} is null then case when {{ has_raised }} then {{ said }} end end
 {%- endmacro %}
 

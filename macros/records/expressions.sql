@@ -81,7 +81,7 @@
     {%- if column_path(column) is not none -%}
         {%- do return('_text_' ~ column) -%}
     {%- elif column in computed_columns() -%}
-        {%- do return('_tried_' ~ column) -%}
+        {%- do return(tried_value(column, types[column])) -%}
     {%- endif -%}
     {%- set expression = _column_expression(column, fields) or 'cast(null as string)' -%}
     {%- do return('to_json(' ~ expression ~ ')' if types.get(column, '').startswith('array') else expression) -%}
