@@ -1,6 +1,6 @@
 {{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=var('resequencer__subscriptions', none) is not none) }}
 
-{#- Whether any subscription receives each message, and if not, why. One row per message that this batch routes. -#}
+{#- Whether any subscription receives each message, and if not, why. New messages that are certain to be received need no row. -#}
 with matched as (
 
     -- For each message, which subscriptions might receive it, and what might prevent that.
@@ -10,7 +10,7 @@ with matched as (
         exists(matches, m -> m.mode = 'listen' and not m.is_missing) as may_listen,
         exists(matches, m -> not m.is_unrouted and m.is_missing) as is_missing
     from {{ ref('int_resequencer__box_messages_matched') }}
-    where is_now
+    where is_now and (not is_sure or asked is not null)
 
 ),
 
