@@ -64,8 +64,8 @@ $(TOOLS_READY): $(READY) requirements-dev.txt
 	@$(call INSTALL,$(call if_moved,pytest) --require-hashes -r requirements-dev.txt)
 	@touch $@
 
-run: installed ## Order the new messages (by default the bundled sample), run the data tests and print a summary.
-	@$(BIN)/resequencer run --test $(value ARGS)
+run: installed ## Order the new messages (by default the bundled sample), check the result and print a summary.
+	@$(BIN)/resequencer run --check $(value ARGS)
 	@printf '\nThe command resequencer is in $(BIN). To put it on your PATH: . $(BIN)/activate\n'
 
 # How often `make follow` checks for new input.

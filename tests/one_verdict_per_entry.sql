@@ -1,4 +1,4 @@
-{{ config(enabled=var('resequencer__subscriptions', none) is not none) }}
+{{ config(enabled=var('resequencer__subscriptions', none) is not none, tags=['resequencer_guarantee']) }}
 
 -- Finds queue entries of ordered subscriptions that lack exactly one verdict in the ledger, and verdicts without a queue entry.
 with ledger as (

@@ -1,3 +1,5 @@
+{{ config(tags=['resequencer_guarantee']) }}
+
 -- Each sequence is released in order. Numbers and other keys (double, decimal, string) never decrease in the order of release, or never
 -- increase if the sequence counts down. With span_to, the ends of the spans are compared.
 -- Session windows are excluded, because the order restarts in each window.

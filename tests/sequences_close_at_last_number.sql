@@ -1,3 +1,5 @@
+{{ config(tags=['resequencer_guarantee']) }}
+
 -- A sequence closes only after its last number is reached, and releases no higher number afterwards. A claim can also close a sequence,
 -- even one that has released nothing. The test excludes sequences whose last number was skipped, and those that ended early through an
 -- operator, a failure, inactivity or a restart.

@@ -45,6 +45,7 @@ models:
       # With resequencer__subscriptions, tests/one_verdict_per_entry.sql replaces this test.
       - one_verdict_per_arrival:
           config:
+            tags: [resequencer_guarantee]
             enabled: "{{ var('resequencer__subscriptions', none) is none }}"
           arguments:
             arrivals: ref('stg_resequencer__records')

@@ -11,6 +11,7 @@ models:
       contract: {enforced: "{{ (not var('resequencer__passthrough_columns', none)) | as_bool }}"}
     data_tests:
       - unique_together:
+          config: {tags: [resequencer_guarantee]}
           arguments:
             columns: [ruleset, sequence_id, release_position]
     columns:

@@ -1,7 +1,8 @@
 """An archive of the Java classes that a run loads. Java maps it instead of reading and verifying each class.
 
-The first run that writes a batch lists its classes. `ensure_archive` builds the archive from that list. Both
-files belong to the Python environment, as the jars do. Java ignores an archive that does not fit.
+The first run that writes a batch lists its classes. The archive is built from that list while a server is
+idle, or else beside the next run. Both files belong to the Python environment, as the jars do.
+Java ignores an archive that does not fit.
 """
 
 from __future__ import annotations
@@ -11,14 +12,19 @@ import subprocess
 import sys
 from contextlib import suppress
 from pathlib import Path
+from threading import Event, Thread
 
-from resequencer.environment import jar_directory, java_command, pyspark_home
+from filelock import FileLock
+
+from resequencer.environment import is_ci, jar_directory, java_command, pyspark_home
 from resequencer.java_environment import spark_home
 
 ARCHIVE = Path(sys.prefix) / "spark-classes.jsa"
 # A list without these classes comes from a command that ordered nothing.
 _OF_A_BATCH = b"org/apache/spark/sql/execution/window/WindowExec"
 _OF_A_WRITE = b"org/apache/spark/sql/delta/files/DeltaFileFormatWriter$"
+_is_cancelled = Event()
+_builders: list[Thread] = []
 
 
 def java_option(recording: Path | None) -> str:
@@ -33,10 +39,9 @@ def java_option(recording: Path | None) -> str:
 
 
 def keep_class_list(recording: Path) -> None:
-    """Keep the list of a Java that has ended, if it wrote a batch."""
+    """Keep the list of a Java that has written a batch."""
     with suppress(OSError):
         classes = recording.read_bytes()
-        recording.unlink()
         if _OF_A_BATCH in classes and _OF_A_WRITE in classes:
             unfinished = ARCHIVE.with_suffix(f".{os.getpid()}")
             unfinished.write_bytes(classes[: classes.rfind(b"\n") + 1])
@@ -44,7 +49,7 @@ def keep_class_list(recording: Path) -> None:
 
 
 def is_due() -> bool:
-    """Whether `ensure_archive` would build the archive now. That takes too long to do it unasked."""
+    """Whether `ensure_archive` would build the archive now."""
     return _class_list().exists() and os.access(ARCHIVE.parent, os.W_OK) and not _is_current()
 
 
@@ -53,33 +58,56 @@ def ensure_archive() -> str:
     if not ARCHIVE.exists() and not os.access(ARCHIVE.parent, os.W_OK):
         return "Class archive: none, because the Python environment is read-only"
     if not _class_list().exists():
-        return "Class archive: none yet; the setup builds it after the first run"
+        return "Class archive: none yet; it is built after the first run"
     log = ARCHIVE.with_suffix(".log")
-    if is_due():
-        with suppress(OSError):
-            _build(log)
+    _build_if_due()
     return f"Class archive: {ARCHIVE}" if ARCHIVE.exists() else f"Class archive: none; see {log}"
 
 
-def _build(log: Path) -> None:
-    unfinished = ARCHIVE.with_suffix(f".{os.getpid()}")
-    options = f'-Xshare:dump "-XX:SharedClassListFile={_class_list()}" "-XX:SharedArchiveFile={unfinished}"'
+def build_in_background() -> None:
+    """Build a missing archive beside the other work. Python waits for it at exit. CI would not reuse it."""
+    if is_due() and not is_ci():
+        _builders.append(Thread(target=_build_if_due, name="class-archive"))
+        _builders[-1].start()
+
+
+def cancel_build() -> None:
+    """End a build in the background. A later process starts it again."""
+    _is_cancelled.set()
+    for builder in _builders:
+        builder.join()
+
+
+def _build_if_due() -> None:
+    with suppress(OSError), FileLock(ARCHIVE.with_suffix(".lock"), timeout=0):
+        if is_due():
+            print("Archiving Java's classes once, so that Spark starts faster ...", file=sys.stderr)
+            ARCHIVE.unlink(missing_ok=True)
+            unfinished = ARCHIVE.with_suffix(".unfinished")
+            code = _dump(unfinished)
+            if code == 0:
+                unfinished.replace(ARCHIVE)
+            unfinished.unlink(missing_ok=True)
+            # A failed build is not repeated with the same Java and jars. An interrupted one is.
+            if 0 <= code < 128:
+                ARCHIVE.with_suffix(".sources").write_text(_sources())
+
+
+def _dump(file: Path) -> int:
+    options = f'-Xshare:dump "-XX:SharedClassListFile={_class_list()}" "-XX:SharedArchiveFile={file}"'
     home = pyspark_home()
     environment = {**os.environ, "SPARK_HOME": str(home), "SPARK_SUBMIT_OPTS": f"-XX:+UseSerialGC {options}"}
-    with log.open("w") as output:
-        print(
-            "Archiving Java's classes so that Spark starts faster. This takes a minute or two ...", flush=True
-        )
-        ARCHIVE.unlink(missing_ok=True)
-        try:
-            # spark-submit gives Java the same class path as in a run.
-            command = [str(home / "bin" / "spark-submit"), "--version"]
-            if subprocess.call(command, env=environment, stdout=output, stderr=output) == 0:
-                unfinished.replace(ARCHIVE)
-        finally:
-            unfinished.unlink(missing_ok=True)
-    # A failed build is not repeated with the same Java and jars.
-    ARCHIVE.with_suffix(".sources").write_text(_sources())
+    # spark-submit gives Java the same class path as in a run.
+    command = ["nice", str(home / "bin" / "spark-submit"), "--version"]
+    with (
+        ARCHIVE.with_suffix(".log").open("w") as log,
+        subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log) as java,
+    ):
+        while java.poll() is None:
+            if _is_cancelled.wait(0.2):
+                java.kill()
+                break
+    return java.returncode
 
 
 def _class_list() -> Path:

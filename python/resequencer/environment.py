@@ -143,6 +143,11 @@ def install_package(name: str) -> bool:
     return done.returncode == 0
 
 
+def is_ci() -> bool:
+    """Whether this is a job of continuous integration. Nearly all such systems set the variable."""
+    return os.environ.get("CI", "").lower() not in ("", "0", "false")
+
+
 def pyspark_home() -> Path:
     """Return the folder of this environment's pyspark.
 

@@ -1,4 +1,4 @@
-"""The file by which processes find the server that `resequencer serve` keeps for a lake."""
+"""The file by which processes find the server of a lake."""
 
 from __future__ import annotations
 
@@ -7,16 +7,27 @@ import os
 import re
 import socket
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field
+from functools import cache
 from pathlib import Path
 from tempfile import NamedTemporaryFile
+from threading import Lock
+
+from resequencer.server.fingerprint import fingerprint
 
 TOKEN_VARIABLE = "SPARK_CONNECT_AUTHENTICATE_TOKEN"
 """Spark's server and its clients both read the token here, so it appears in no log or process list."""
 
 _FILE = "server.json"
+_USERS = "server.lock"
 _SELECTORS = ("RESEQUENCER_SCHEMA", "RESEQUENCER_TARGET", "DBT_TARGET", "DBT_PROFILE", "DBT_PROFILES_DIR")
+_asking = Lock()
+
+
+def default_home() -> Path:
+    """The lake's folder in the bundled profile. Reading the profile itself takes seconds."""
+    return Path(os.environ.get("RESEQUENCER_HOME", ".resequencer"))
 
 
 def profile_selection() -> dict[str, str]:
@@ -36,9 +47,23 @@ class Server:
     schema: str
     selection: dict[str, str] | None
     """The `profile_selection` that led to this schema. It is None if arguments chose the target."""
+    commands: str = ""
+    """The path of the socket on which the server takes whole commands."""
+    is_automatic: bool = False
+    """Whether another command has started it. It then ends when it is idle or outdated."""
+    arguments: list[str] = field(default_factory=list)
+    profile: str = ""
+    fingerprint: str = ""
+    settings: str = ""
+    """The digest of its Spark settings."""
 
-    def authorize(self) -> str:
-        """Give this process the token, and return the server's address."""
+    def is_outdated(self) -> bool:
+        """Whether the profile or the Python code has changed since its start."""
+        return self.fingerprint != fingerprint(Path(self.profile))
+
+    def authorize(self, home: Path) -> str:
+        """Give this process the token, count it as a user until it ends, and return the server's address."""
+        _join_users(home.absolute())
         os.environ[TOKEN_VARIABLE] = self.token
         # gRPC would call a proxy even for localhost. It ignores no_proxy once its own variable is set.
         direct = os.environ.get("no_grpc_proxy", os.environ.get("no_proxy", "")).split(",")  # noqa: SIM112
@@ -47,7 +72,27 @@ class Server:
         return f"sc://localhost:{self.port}"
 
 
-def running_server(home: Path) -> Server | None:
+@cache
+def _join_users(home: Path) -> None:
+    with suppress(ImportError, OSError):
+        import fcntl
+
+        fcntl.flock(os.open(home / _USERS, os.O_RDONLY | os.O_CREAT, 0o600), fcntl.LOCK_SH)
+
+
+def has_users(home: Path) -> bool:
+    """Whether a process is connected to the server by Spark Connect."""
+    import fcntl
+
+    try:
+        with _asking, (home / _USERS).open("r+b") as file:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except OSError as error:
+        return isinstance(error, BlockingIOError)
+    return False
+
+
+def running_server(home: Path, of_any_folder: bool = False) -> Server | None:
     """The lake's server, if it runs and was started in this folder. A killed server leaves its file."""
     try:
         fields = json.loads((home / _FILE).read_text(encoding="utf-8"))
@@ -59,7 +104,7 @@ def running_server(home: Path) -> Server | None:
         socket.create_connection(("127.0.0.1", server.port), timeout=2).close()
     except (OSError, ValueError, TypeError, AttributeError):
         return None
-    return server if server.folder == str(Path.cwd()) else None
+    return server if of_any_folder or server.folder == str(Path.cwd()) else None
 
 
 @contextmanager

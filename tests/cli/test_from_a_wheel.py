@@ -76,8 +76,10 @@ def user(tmp_path_factory):
             user.server = server
             user.before_the_run = user("resequencer status", code=2)
             count_runs()
-            user.first_run = user(run)
+            user.first_run = user(f"{run} --check")
             yield user
+            assert user("resequencer stop") == "The server has stopped.\n"
+            server.wait(timeout=30)
         finally:
             server.terminate()
     assert server.returncode == 0
@@ -87,7 +89,8 @@ def user(tmp_path_factory):
 
 def test_a_run_prints_its_stages_and_the_summary(user):
     stages, summary = user.first_run.split("\nArrivals and where they went\n")
-    assert len(stages.splitlines()) == 5, stages
+    assert len(stages.splitlines()) == 6, stages
+    assert " 4 data tests passed" in stages
     assert "6 arrived: 4 released" in stages
     assert "messages / order-8" in summary
 
@@ -197,6 +200,7 @@ def test_a_copy_and_its_followed_original_each_get_their_own_result(user, tmp_pa
     follow = blocks(read("docs/operations.md"), "sh")[1]
     with user.start(f"{follow} {stored}", start_new_session=True) as following:
         first = wait_for(following, "done in")
+        assert "message e4" in user("resequencer status")
         land(user, "of-original")
         wait_for(following, "done in")
         following.terminate()

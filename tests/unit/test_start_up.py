@@ -23,6 +23,12 @@ def test_the_archive_is_built_from_a_run_and_used_until_the_jars_change(tmp_path
         assert not class_archive.is_due()
         class_list(tmp_path).write_text(listed)
         class_archive.keep_class_list(class_list(tmp_path))
+    for ci in ("true", ""):
+        monkeypatch.setenv("CI", ci)
+        class_archive.build_in_background()
+        for builder in class_archive._builders:
+            builder.join()
+        assert class_archive.ARCHIVE.exists() == (not ci)
     assert class_archive.ensure_archive() == f"Class archive: {class_archive.ARCHIVE}"
     assert "SharedArchiveFile" in options()
     assert "SharedArchiveFile" not in options("-XX:StartFlightRecording")

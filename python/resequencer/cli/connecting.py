@@ -13,7 +13,7 @@ from resequencer.cli.arguments import CommandError
 from resequencer.cli.project import prepare_project, require_project
 from resequencer.lake import lake_of_profile
 from resequencer.relations import Relations, named_by_dbt
-from resequencer.serving import profile_selection, running_server
+from resequencer.serving import default_home, profile_selection, running_server
 
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
@@ -48,9 +48,10 @@ def profile_arguments(given: argparse.Namespace) -> list[str]:
 def opened_lake(given: argparse.Namespace) -> Iterator[OpenLake]:
     """The lake that the options choose. With a running server, dbt is rarely imported."""
     require_project()
-    server = running_server(Path(os.environ.get("RESEQUENCER_HOME", ".resequencer")))
+    server = running_server(default_home())
+    is_chosen = server and not profile_arguments(given) and server.selection == profile_selection()
     with plain_errors():
-        if server is None or given.target or given.profiles_dir or server.selection != profile_selection():
+        if server is None or not is_chosen or server.pid == os.getpid():
             prepare_project(profile_arguments(given))
             spark, schema = lake_of_profile(Path(), given.profiles_dir, given.target)
             yield OpenLake(spark, Relations(schema, named_by_dbt(Path(), profile_arguments(given))))
@@ -58,7 +59,7 @@ def opened_lake(given: argparse.Namespace) -> Iterator[OpenLake]:
         from pyspark.sql import SparkSession
         from pyspark.sql.connect.client.retries import DefaultPolicy
 
-        spark = SparkSession.builder.remote(server.authorize()).getOrCreate()
+        spark = SparkSession.builder.remote(server.authorize(default_home())).getOrCreate()
         # pyspark would wait ten minutes for a server that has stopped.
         spark.client.set_retry_policies([DefaultPolicy(max_retries=2)])
         try:

@@ -7,7 +7,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from resequencer.cli.arguments import CommandError, Parser
-from resequencer.cli.connecting import opened_lake
+from resequencer.cli.connecting import opened_lake, profile_arguments
+from resequencer.cli.delegating import add_server_option, run_in_server
 from resequencer.cli.outlets import JSON_OPTIONS, add_outlet_options, selection
 from resequencer.cli.project import input_paths
 from resequencer.globs import covers
@@ -23,6 +24,7 @@ def main(arguments: Sequence[str]) -> int:
     parser = Parser("resequencer export", DESCRIPTION, "resequencer export released ordered.jsonl")
     add_outlet_options(parser)
     parser.add_argument("file", type=Path, metavar="FILE", help="a name that ends in .jsonl or .parquet")
+    add_server_option(parser)
     given = parser.parse_args(arguments)
     file: Path = given.file.absolute()
     format = FORMATS.get(file.suffix.lower())
@@ -33,6 +35,8 @@ def main(arguments: Sequence[str]) -> int:
     if any(covers(path, file) for path in input_paths()):
         raise CommandError(f"{given.file} is in the landing folder, so a run would read it. Choose another.")
 
+    if (code := run_in_server(["export", *arguments], given, profile_arguments(given))) is not None:
+        return code
     with TemporaryDirectory(prefix=".export-", dir=file.parent) as folder, opened_lake(given) as lake:
         rows, order, columns = selection(lake, given)
         # One task sorts and writes all rows. It spills to disk, so the rows need not fit into memory.

@@ -8,7 +8,6 @@ start it again: the first run completes the remaining work.
 from __future__ import annotations
 
 import argparse
-import gc
 import json
 import os
 import re
@@ -106,6 +105,8 @@ class Follower:
             say(f"{'; '.join(came_to)}; done in {time.monotonic() - started:.1f} s")
             self.runs += 1
             if self.runs % RUNS_BETWEEN_COLLECTIONS == 0:
+                from dbt.adapters.sparksession.session import collect_garbage
+
                 collect_garbage()
 
     def parse(self) -> None:
@@ -190,19 +191,6 @@ def forget_compiled(manifest: Any) -> None:
         if node.resource_type != "seed":
             node.compiled, node.compiled_code = False, None
             node.extra_ctes, node.extra_ctes_injected = [], False
-
-
-def collect_garbage() -> None:
-    """Free the memory and temporary files of earlier runs.
-
-    Spark releases them only after Python and then Java have collected their references. Neither does so until
-    memory is short, so the process would keep growing.
-    """
-    from pyspark import SparkContext
-
-    gc.collect()
-    if SparkContext._jvm is not None:
-        SparkContext._jvm.System.gc()
 
 
 def wait_after(failures: int, every: float) -> float:

@@ -21,6 +21,7 @@ COMMANDS = {
     "status": "Show held messages, open gaps, the oldest wait and the last run.",
     "why": "Explain where one message is, and why.",
     "serve": "Keep Spark running, so that the other commands start fast.",
+    "stop": "Stop the lake's server.",
     "follow": "Run whenever data arrives or a timer expires.",
     "action": "Write an operator action, such as skip or resume.",
     "process": "Hand released messages to your own command, in order.",

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from resequencer.cli.arguments import DbtParser
+from resequencer.cli.delegating import add_server_option, run_in_server
 from resequencer.cli.invoking import common_arguments, told_failure, with_variables
 from resequencer.cli.project import prepare_project
 
@@ -62,7 +63,10 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument(
         "--no-run", action="store_true", help="use the existing tables instead of running dbt"
     )
+    add_server_option(parser)
     given, for_dbt = parser.split(arguments)
+    if (code := run_in_server(["report", *arguments], given, for_dbt)) is not None:
+        return code
     prepare_project(for_dbt)
     # Import these late. They take seconds, which would delay the messages above.
     from dbt.adapters.factory import FACTORY

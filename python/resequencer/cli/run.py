@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Sequence
 from contextlib import suppress
 from threading import Lock
 from typing import Any
 
-from resequencer import class_archive
 from resequencer.cli.arguments import DbtParser
+from resequencer.cli.delegating import add_server_option, run_in_server
 from resequencer.cli.invoking import common_arguments, told_failure
 from resequencer.cli.project import prepare_project
 
@@ -21,6 +22,8 @@ STAGES = {
     "resequencer__released": "Updating the views",
 }
 """The model with which each stage starts."""
+_CHECKS = "tag:resequencer_guarantee"
+_SELECTS = re.compile("--select|--model|-s|-m")
 _STEP = "resequencer, after "
 
 
@@ -51,9 +54,13 @@ class Progress:
 def main(arguments: Sequence[str]) -> int:
     """Order the new messages, and print a summary."""
     parser = DbtParser("resequencer run", main.__doc__, "resequencer run --full-refresh")
-    parser.add_argument("--test", action="store_true", help="also run the data tests")
+    parser.add_argument("--test", action="store_true", help="also run all data tests")
+    parser.add_argument("--check", action="store_true", help="also test ordering, uniqueness and closure")
     parser.add_argument("--verbose", action="store_true", help="print dbt's own log")
+    add_server_option(parser)
     given, for_dbt = parser.split(arguments)
+    if (code := run_in_server(["run", *arguments], given, for_dbt)) is not None:
+        return code
     prepare_project(for_dbt)
     progress = Progress()
     progress.say("Reading the project and starting Spark")
@@ -62,7 +69,15 @@ def main(arguments: Sequence[str]) -> int:
     from dbt.cli.main import dbtRunner
 
     # Unit tests check the SQL itself. They belong to development, not to every run.
-    command = ["build", "--exclude-resource-type", "unit_test"] if given.test else ["run"]
+    command = ["build", "--exclude-resource-type", "unit_test"] if given.test or given.check else ["run"]
+    if given.check and not given.test and not any(map(_SELECTS.match, for_dbt)):
+        command += [
+            "--select",
+            "resource_type:model resource_type:seed",
+            _CHECKS,
+            "--indirect-selection",
+            "empty",
+        ]
     if not given.verbose:
         command += ["--log-level", "warn", "--log-level-file", "debug"]
     done = dbtRunner(callbacks=[] if given.verbose else [progress]).invoke([*command, *for_dbt])
@@ -70,7 +85,7 @@ def main(arguments: Sequence[str]) -> int:
         return told_failure(done)
     if done.result is None:
         return 0  # dbt has printed its help
-    if given.test:
+    if given.test or given.check:
         progress.say(f"{sum(one.status == 'pass' for one in done.result.results)} data tests passed")
 
     manifest = next(iter(FACTORY.adapters.values())).get_macro_resolver()
@@ -78,6 +93,4 @@ def main(arguments: Sequence[str]) -> int:
     if not dbtRunner(manifest=manifest).invoke([*summary, *common_arguments(for_dbt)]).success:
         print("The run succeeded, but its summary could not be shown. See logs/dbt.log.")
         return 1
-    if class_archive.is_due():
-        print("\nTo make Spark start faster, call resequencer setup once.")
     return 0

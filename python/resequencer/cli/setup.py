@@ -10,8 +10,7 @@ from resequencer.cli.project import link_package
 from resequencer.environment import CHECKS
 
 DESCRIPTION = """\
-Check Java, and install Spark's jars and the dbt package. Plain dbt works after that.
-Once a run has ordered messages, this also archives Java's classes, so that Spark starts faster."""
+Check Java, and install Spark's jars and the dbt package. Plain dbt works after that."""
 
 
 def main(arguments: Sequence[str]) -> int:

@@ -9,7 +9,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from resequencer.cli.arguments import Parser
-from resequencer.cli.connecting import opened_lake
+from resequencer.cli.connecting import opened_lake, profile_arguments
+from resequencer.cli.delegating import add_server_option, run_in_server
 from resequencer.cli.outlets import JSON_OPTIONS, add_outlet_options, selection
 
 DESCRIPTION = """\
@@ -28,11 +29,14 @@ def main(arguments: Sequence[str]) -> int:
     add_outlet_options(parser)
     parser.add_argument("--format", choices=("table", "jsonl"), default="table", help="default: table")
     parser.add_argument("--limit", type=int, metavar="ROWS", help=f"default: {LIMIT}, or all rows for jsonl")
+    add_server_option(parser)
     given = parser.parse_args(arguments)
     if given.limit is not None and not 1 <= given.limit <= MOST_ROWS:
         parser.error(f"--limit must be from 1 to {MOST_ROWS}")
     limit = given.limit or (LIMIT if given.format == "table" else None)
 
+    if (code := run_in_server(["show", *arguments], given, profile_arguments(given))) is not None:
+        return code
     with opened_lake(given) as lake:
         from pyspark.sql.functions import struct, to_json
 

@@ -11,7 +11,8 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from resequencer.cli.arguments import Parser, duration
-from resequencer.cli.connecting import OpenLake, add_profile_options, opened_lake
+from resequencer.cli.connecting import OpenLake, add_profile_options, opened_lake, profile_arguments
+from resequencer.cli.delegating import add_server_option, run_in_server
 from resequencer.cli.outlets import table
 from resequencer.cli.show import cell_text
 
@@ -37,7 +38,10 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("--max-wait", type=duration, metavar="DURATION", help="the longest acceptable wait")
     parser.add_argument("--json", action="store_true", help="print one JSON object")
     add_profile_options(parser)
+    add_server_option(parser)
     given = parser.parse_args(arguments)
+    if (code := run_in_server(["status", *arguments], given, profile_arguments(given))) is not None:
+        return code
     with opened_lake(given) as lake:
         status = read_status(lake)
     oldest = status["oldest_wait"]

@@ -1,13 +1,13 @@
 """The one Spark session of a dbt process, for SQL and Python models alike."""
 
 import atexit
+import gc
 import logging
 import os
 import re
 import shutil
 import signal
 import socket
-import subprocess
 import sys
 import warnings
 from collections.abc import Iterator, Mapping
@@ -30,10 +30,13 @@ from pyspark.sql.conf import RuntimeConfig
 from dbt.adapters.sparksession import metastore
 from dbt.adapters.sparksession.errors import invalid_remote, lake_in_use, server_unreachable
 from dbt.adapters.sparksession.java_options import class_list, is_local, with_java_options
+from dbt.adapters.sparksession.java_process import end_java, start_java
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
 from dbt.adapters.sparksession.scratch import CHECKPOINT_DIR, LOCAL_DIR, create_scratch
 from resequencer import class_archive
 from resequencer.java_environment import prepare_java_environment
+from resequencer.server.client import retire
+from resequencer.server.fingerprint import digest
 from resequencer.serving import running_server
 
 SERVED = "resequencer.served"
@@ -47,7 +50,6 @@ _CONNECT_SECONDS = 10
 # Retries of an unanswered call: first after 0.05 s, then four times as long each time, 17 s in all. pyspark
 # would retry for ten minutes, but a restarted server has lost this session anyway.
 _RETRIES = 5
-_JAVA_END_SECONDS = 20
 
 _PACKAGE = "resequencer"
 _SPREAD = re.compile(r"/\*\+ repartition\(")
@@ -97,6 +99,8 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
         # py4j raises every error that it logs with a stack trace. It uses its own logger and the root logger.
         logging.getLogger("py4j").propagate = False
         logging.getLogger().addFilter(_is_not_of_py4j)
+        if "spark.remote" not in parameters and "SPARK_REMOTE" not in os.environ:
+            start_java(parameters)
         on_interrupt = signal.getsignal(signal.SIGINT)
         session: SparkSession = builder.getOrCreate()
         if session is not _session:
@@ -106,7 +110,7 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
                 _retry_for_seconds_only(session)
                 atexit.register(_leave_server, session, remote)
             else:
-                atexit.register(_end_java)
+                atexit.register(end_java)
                 if current_thread() is main_thread():
                     # pyspark's handler would call Java in the middle of a call from the main thread.
                     signal.signal(signal.SIGINT, on_interrupt)
@@ -142,7 +146,12 @@ def served_by(parameters: Mapping[str, str]) -> dict[str, str]:
     """The extra parameters that connect an embedded target to its lake's server. Empty if none runs."""
     home = lake_home(parameters)
     server = running_server(home) if home and "spark.remote" not in parameters else None
-    return {"spark.remote": server.authorize(), SERVED: "true"} if server else {}
+    if home is None or server is None or server.pid == os.getpid():
+        return {}
+    is_outdated = server.is_automatic and (server.settings != digest(parameters) or server.is_outdated())
+    if is_outdated and retire(server, home):
+        return {}
+    return {"spark.remote": server.authorize(home), SERVED: "true"}
 
 
 def ship_package(parameters: Mapping[str, str]) -> None:
@@ -212,6 +221,15 @@ def compute_once(name: str, query: str, is_lazy: bool) -> None:
         _view_of_spread(frame, name)
     else:
         _kept(frame).createOrReplaceTempView(name)
+
+
+def drop_view(name: str) -> None:
+    """Drops a temporary view that is not cached. `drop view` would compare its plan with the cached ones."""
+    assert _session is not None
+    if SparkContext._active_spark_context is None:
+        _session.catalog.dropTempView(name)
+    else:
+        _session._jsparkSession.sessionState().catalog().dropTempView(name)
 
 
 def _kept(frame: DataFrame) -> DataFrame:
@@ -284,6 +302,17 @@ def cancel_statements() -> None:
             _session.sparkContext.cancelAllJobs()
 
 
+def collect_garbage() -> None:
+    """Free the memory and temporary files of earlier runs.
+
+    Spark releases them only after Python and then Java have collected their references. Neither does so until
+    memory is short, so the process would keep growing.
+    """
+    gc.collect()
+    if SparkContext._jvm is not None:
+        SparkContext._jvm.System.gc()
+
+
 def end_runs_on_sigterm() -> None:
     """Makes SIGTERM end a run as Ctrl-C does, unless the program that calls dbt has its own handler."""
     if current_thread() is main_thread() and signal.getsignal(signal.SIGTERM) is signal.SIG_DFL:
@@ -302,24 +331,6 @@ def _retry_for_seconds_only(session: SparkSession) -> None:
     from pyspark.sql.connect.client.retries import DefaultPolicy
 
     session.client.set_retry_policies([DefaultPolicy(max_retries=_RETRIES)])
-
-
-def _end_java() -> None:
-    """Stops the embedded Spark and waits for it. The lake is in use until its JVM has exited."""
-    java: subprocess.Popen[bytes] | None = SparkContext._gateway.proc
-    if java is None or java.stdin is None:
-        return  # the JVM was started before dbt, so it keeps running
-    context = SparkContext._active_spark_context
-    if context is not None:
-        # Once a Python worker has run, this server waits for accumulator updates from Java. It would print
-        # the closed connection as an error.
-        context._accumulatorServer.handle_error = lambda *_: None
-    java.stdin.close()  # this tells the JVM to exit
-    try:
-        java.wait(_JAVA_END_SECONDS)
-    except subprocess.TimeoutExpired:
-        java.kill()
-        java.wait()
 
 
 def _leave_server(session: SparkSession, remote: str) -> None:
