@@ -30,6 +30,10 @@ served         `resequencer show` and `status`, with       a `dbt show` process 
                `resequencer serve` running                 a server
 first-run      the first `make run` in a new clone, with   the same in a clone of          the sample     0.6
                no package cache                            --baseline
+wait-…         the waits of a user (bench/README.md); the  the same in --baseline          1,000,000      0.35 to 0.7
+               group waits has them all
+stream         a run over 1,000 new messages, and a first  the Structured Streaming job    1,000,000      none
+               run over all arrivals                       in bench/streaming_job.py
 b, b+          10,000 new arrivals after a long history;   the same after a short history  2,000,000      1.15
                b+ adds outcomes
 c              all arrivals in one sequence                the same in many sequences      2,000,000      2
@@ -115,9 +119,11 @@ from bench import (
     messagebox,
     poison,
     processors,
+    releases,
     report,
     sources,
     state,
+    streaming,
 )
 from bench.lake import ROOT, Lake
 
@@ -128,10 +134,11 @@ ROWS = {
     "b+": 2 * MILLION, "c": 2 * MILLION, "d": 0, "dc": 0, "poison": MILLION, "m10": MILLION, "m1k": MILLION, "m10k": MILLION,
     "m10k/m10": MILLION, "mb": 5 * MILLION, "mo": 5 * MILLION, "mp": 0, "md": 0, "ml": MILLION, "mx": 20_000, "e": 5 * MILLION, "f": 2 * MILLION, "g": 2 * MILLION, "java": MILLION,
     "k": MILLION, "follow": 0, "p": 0, "soak": 0, "files-clean": 500_000, "files-csv": MILLION, "files-array": 0, "files-old": 0,
-    "served": 0, "first-run": 0, **dict.fromkeys(growth.ROWS, 200_000),
+    "served": 0, "first-run": 0, "stream": MILLION, **dict.fromkeys(releases.ROWS, MILLION), **dict.fromkeys(growth.ROWS, 200_000),
 }  # fmt: skip
 """The number of arrivals that are generated for each row."""
 GROUPS = {
+    "waits": list(releases.ROWS),
     "rulesets": ["a10", "a1000", "amix"],
     "acknowledged": ["a+", "b+"],
     "advice": ["f", "g"],
@@ -163,7 +170,10 @@ def main() -> None:
         help="subscriptions in rows m10k and mp; m1k uses a tenth",
     )
     parser.add_argument(
-        "--baseline", type=Path, default=ROOT, help="another checkout, for rows files-clean and first-run"
+        "--baseline",
+        type=Path,
+        default=ROOT,
+        help="another checkout, for rows files-clean, first-run and wait-…",
     )
     parser.add_argument(
         "--soak-runs",
@@ -215,6 +225,13 @@ def main() -> None:
             add(*commands.served(lake.home / "served", rounds))
         if "first-run" in chosen:
             add(commands.first_run(lake.home / "clone", rounds, arguments.baseline.absolute()))
+        if rows := [row for row in releases.ROWS if row in chosen]:
+            for measure in releases.against_release(
+                lake, rows, counts[rows[0]], rounds, arguments.baseline.absolute()
+            ):
+                add(measure)
+        if "stream" in chosen:
+            add(*streaming.against_streaming(lake, counts["stream"], rounds))
         if "b" in chosen:
             add(measures.after_history(lake, counts["b"], rounds))
         if "b+" in chosen:

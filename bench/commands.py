@@ -54,22 +54,31 @@ def first_run(folder: Path, rounds: int, baseline: Path) -> Measure:
     return Measure("first-run", "the first `make run` in a new clone", "the same with --baseline", 0.6, pairs)
 
 
-def _environment(folder: Path) -> dict[str, str]:
+def user_environment(folder: Path) -> dict[str, str]:
     """A user's environment: no settings of this process, and empty package caches."""
-    of_bench = ("RESEQUENCER_", "PYSPARK_", "SPARK_", "PYTHONPATH", "MAKE", "ARGS")
+    of_bench = ("RESEQUENCER_", "PYSPARK_", "SPARK_", "PYTHON", "CI", "MAKE", "ARGS")
     kept = {name: value for name, value in os.environ.items() if not name.startswith(of_bench)}
     return kept | {"XDG_CACHE_HOME": str(folder / "target" / "cache")}
 
 
 def _timed(folder: Path, *command: str) -> float:
-    run = partial(subprocess.run, cwd=folder, env=_environment(folder), stdout=subprocess.DEVNULL, check=True)
+    run = partial(
+        subprocess.run,
+        cwd=folder,
+        env=user_environment(folder),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        check=True,
+    )
     return seconds(lambda: run(command))
 
 
 @contextmanager
 def _server(folder: Path) -> Iterator[None]:
     command = [*RESEQUENCER, "serve"]
-    with subprocess.Popen(command, cwd=folder, env=_environment(folder), stdout=subprocess.PIPE) as server:
+    with subprocess.Popen(
+        command, cwd=folder, env=user_environment(folder), stdout=subprocess.PIPE
+    ) as server:
         try:
             if not any(b"is ready" in line for line in server.stdout or ()):
                 raise SystemExit("resequencer serve did not start")

@@ -19,10 +19,10 @@ ROOT = Path(__file__).resolve().parents[1]
 class Lake:
     """Tables, dbt runs and the session of one home folder."""
 
-    def __init__(self, home: Path, profiles: Path = ROOT) -> None:
+    def __init__(self, home: Path, profiles: Path = ROOT, project: Path = ROOT) -> None:
         os.environ["RESEQUENCER_HOME"] = str(home / "lake")
         os.environ.setdefault("RESEQUENCER_TARGET", "embedded")
-        self.home, self.profiles = home, profiles
+        self.home, self.profiles, self.project = home, profiles, project
         self.dbt("show", "--inline", "select 1 as one", "--output", "json")
 
     @property
@@ -30,13 +30,15 @@ class Lake:
         """The session dbt started."""
         return SparkSession.active()
 
-    def dbt(self, *arguments: str, schema: str = "bench", project: Path = ROOT, **settings: Any) -> float:
+    def dbt(
+        self, *arguments: str, schema: str = "bench", project: Path | None = None, **settings: Any
+    ) -> float:
         """Run a dbt command, which must succeed, and return its seconds. Settings omit their prefix."""
         os.environ["RESEQUENCER_SCHEMA"] = schema
         dbt_vars = json.dumps({f"resequencer__{name}": value for name, value in settings.items()})
         started = time.perf_counter()
         result = dbtRunner().invoke(
-            ["--quiet", *arguments, "--project-dir", str(project), "--profiles-dir", str(self.profiles),
+            ["--quiet", *arguments, "--project-dir", str(project or self.project), "--profiles-dir", str(self.profiles),
              "--target-path", str(self.target(project)), "--vars", dbt_vars]
         )  # fmt: skip
         seconds = time.perf_counter() - started
@@ -45,11 +47,11 @@ class Lake:
             raise SystemExit(f"dbt {arguments[0]} failed: {result.exception or messages}")
         return seconds
 
-    def target(self, project: Path = ROOT) -> Path:
+    def target(self, project: Path | None = None) -> Path:
         """The folder for dbt's compiled files and run results."""
-        return self.home / "target" / project.name
+        return self.home / "target" / (project or self.project).name
 
-    def execution(self, model: str, *phases: str, project: Path = ROOT) -> float:
+    def execution(self, model: str, *phases: str, project: Path | None = None) -> float:
         """Seconds that a model spent in the given phases of the last command.
 
         The default phase is its execution, which excludes compiling and includes hooks.
@@ -65,7 +67,7 @@ class Lake:
             if timing["name"] in (phases or ("execute",))
         )
 
-    def elapsed(self, project: Path = ROOT) -> float:
+    def elapsed(self, project: Path | None = None) -> float:
         """Seconds of the last command, without the parse. dbt parses again only if settings have changed."""
         return float(json.loads((self.target(project) / "run_results.json").read_text())["elapsed_time"])
 
