@@ -30,7 +30,7 @@ ROWS = {
     "wait-files": ("a `dbt run` process over many Parquet rows", 0.6),
     "wait-small": ("a warm run over 1,000 new messages", 0.6),
     "wait-large": ("a warm run over many rows of a table", 0.65),
-    "wait-routed": ("routing them to 10 subscriptions", 0.6),
+    "wait-routed": ("routing them to 10 subscriptions, without the views", 0.6),
     "wait-acknowledged": ("a warm run over them, acknowledged", 0.4),
 }
 _WARM_UPS = {"wait-small": 3, "wait-large": 1}
@@ -80,6 +80,8 @@ class _Checkout:
         screen, terminal = pty.openpty()
         self.stack.callback(os.close, screen)
         self.stack.callback(os.close, terminal)
+        # Nobody reads the screen. A full one must fail the command instead of blocking it.
+        os.set_blocking(terminal, False)
         run = partial(
             subprocess.run,
             cwd=folder,

@@ -76,6 +76,7 @@ def cancel_build() -> None:
     _is_cancelled.set()
     for builder in _builders:
         builder.join()
+    _is_cancelled.clear()
 
 
 def _build_if_due() -> None:

@@ -6,10 +6,10 @@ import json
 import os
 import re
 import socket
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field
-from functools import cache
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 from threading import Lock
@@ -20,9 +20,12 @@ TOKEN_VARIABLE = "SPARK_CONNECT_AUTHENTICATE_TOKEN"
 """Spark's server and its clients both read the token here, so it appears in no log or process list."""
 
 _FILE = "server.json"
-_USERS = "server.lock"
+_USERS = "server-users.lock"
+_ALIVE = "server.lock"
+_START_SECONDS = 180
 _SELECTORS = ("RESEQUENCER_SCHEMA", "RESEQUENCER_TARGET", "DBT_TARGET", "DBT_PROFILE", "DBT_PROFILES_DIR")
 _asking = Lock()
+_held: set[Path] = set()
 
 
 def default_home() -> Path:
@@ -63,7 +66,7 @@ class Server:
 
     def authorize(self, home: Path) -> str:
         """Give this process the token, count it as a user until it ends, and return the server's address."""
-        _join_users(home.absolute())
+        _hold(home.absolute() / _USERS)
         os.environ[TOKEN_VARIABLE] = self.token
         # gRPC would call a proxy even for localhost. It ignores no_proxy once its own variable is set.
         direct = os.environ.get("no_grpc_proxy", os.environ.get("no_proxy", "")).split(",")  # noqa: SIM112
@@ -72,28 +75,49 @@ class Server:
         return f"sc://localhost:{self.port}"
 
 
-@cache
-def _join_users(home: Path) -> None:
+def _hold(lock: Path) -> None:
+    """Share a lock until this process ends."""
     with suppress(ImportError, OSError):
         import fcntl
 
-        fcntl.flock(os.open(home / _USERS, os.O_RDONLY | os.O_CREAT, 0o600), fcntl.LOCK_SH)
+        if lock not in _held:
+            _held.add(lock)
+            fcntl.flock(os.open(lock, os.O_RDONLY | os.O_CREAT, 0o600), fcntl.LOCK_SH)
 
 
-def has_users(home: Path) -> bool:
-    """Whether a process is connected to the server by Spark Connect."""
-    import fcntl
-
+def _is_held(lock: Path) -> bool:
     try:
-        with _asking, (home / _USERS).open("r+b") as file:
+        with _asking, lock.open("r+b") as file:
+            import fcntl
+
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except OSError as error:
         return isinstance(error, BlockingIOError)
     return False
 
 
+def has_users(home: Path) -> bool:
+    """Whether a process is connected to the server by Spark Connect."""
+    return _is_held(home / _USERS)
+
+
+def become_server(home: Path) -> None:
+    """Make other processes wait for this one whenever it is not announced."""
+    _hold(home.absolute() / _ALIVE)
+
+
 def running_server(home: Path, of_any_folder: bool = False) -> Server | None:
-    """The lake's server, if it runs and was started in this folder. A killed server leaves its file."""
+    """The lake's server, if it was started in this folder. This waits while a server starts or ends."""
+    alive, deadline = home.absolute() / _ALIVE, time.monotonic() + _START_SECONDS
+    while (server := _announced_server(home)) is None:
+        if alive in _held or not _is_held(alive) or time.monotonic() > deadline:
+            return None
+        time.sleep(0.2)
+    return server if of_any_folder or server.folder == str(Path.cwd()) else None
+
+
+def _announced_server(home: Path) -> Server | None:
+    """A killed server leaves its file."""
     try:
         fields = json.loads((home / _FILE).read_text(encoding="utf-8"))
         # A copy of a served lake has the file of the original.
@@ -104,7 +128,7 @@ def running_server(home: Path, of_any_folder: bool = False) -> Server | None:
         socket.create_connection(("127.0.0.1", server.port), timeout=2).close()
     except (OSError, ValueError, TypeError, AttributeError):
         return None
-    return server if of_any_folder or server.folder == str(Path.cwd()) else None
+    return server
 
 
 @contextmanager

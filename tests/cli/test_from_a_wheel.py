@@ -52,7 +52,7 @@ class User:
 
     def __call__(self, line, code=0):
         process = self.start(line, stderr=subprocess.PIPE)
-        out, errors = process.communicate(timeout=600)
+        out, errors = process.communicate(timeout=400)
         assert process.returncode == code, out + errors
         return errors if code == 2 else out
 
@@ -139,13 +139,6 @@ def test_the_operations_page_summarizes(user):
 
 
 @pytest.mark.long(part="targets")
-def test_the_report_reads_the_lake_through_the_server(user):
-    """tests/scenarios/advice/test_advice.py has the run with advice."""
-    user(f"{blocks(PAGE, 'sh')[-1]} --no-run --target-path target/report")
-    assert "Of 6 messages: 4 released" in (user.folder / "target/report.html").read_text()
-
-
-@pytest.mark.long(part="targets")
 def test_the_docs_need_neither_the_users_lake_nor_its_columns(user):
     user("resequencer docs --target-path target/docs --select +stg_resequencer__records")
     assert "resequencer__released" in (user.folder / "target/docs/static_index.html").read_text()
@@ -183,7 +176,7 @@ def test_spark_listens_on_loopback_only(user):
 
 
 def test_a_copy_and_its_followed_original_each_get_their_own_result(user, tmp_path):
-    """The copy has new file times, as after `cp -r`. This test changes the lake, so it comes last."""
+    """The copy has new file times, as after `cp -r`. This test and the next change the lake."""
     copy = User(tmp_path / "a copy 100% ä", user.installed)
     shutil.copytree(user.folder, copy.folder, symlinks=True, copy_function=shutil.copy)
     header = (user.folder / "in/monday.csv").read_text().splitlines()[0]
@@ -210,3 +203,15 @@ def test_a_copy_and_its_followed_original_each_get_their_own_result(user, tmp_pa
     for one, name in ((copy, "of-copy"), (user, "of-original")):
         (released,) = one.folder.glob(".resequencer/warehouse/*/*__ledger/disposition=released/batch_group=2")
         assert sorted(pq.read_table(released)["message_id"].to_pylist()) == ["e4", f"{name}-2", f"{name}-3"]
+
+
+def test_the_server_takes_edited_settings_and_a_new_file_for_the_report(user):
+    project = user.folder / "dbt_project.yml"
+    edited = "- {name: messages, bake_time: 60s}\n  resequencer__throughput: {service_time: 100ms}"
+    project.write_text(project.read_text().replace("- name: messages", edited))
+    header = (user.folder / "in/monday.csv").read_text().splitlines()[0]
+    (user.folder / "in/last.csv").write_text(f"{header}\nz;order-7;4;2026-01-31 14:00:00;\n")
+    count_runs()
+    user(blocks(PAGE, "sh")[-1])
+    assert "Of 9 messages: 8 released" in (user.folder / "target/report.html").read_text()
+    assert '"ruleset":"messages"' in user("resequencer show throughput_baseline --format jsonl")

@@ -7,6 +7,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import time
 from contextlib import suppress
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from tests.support.process import heed_interrupts, left_running, wait_for
 from resequencer.cli import delegating
 from resequencer.cli.main import main
 from resequencer.server.fingerprint import fingerprint
+from resequencer.server.target import embedded_adapter
 
 STARTED = "Starting this lake's server. It ends after 15 idle minutes, or with: resequencer stop\n"
 EMPTY = "resequencer status: The lake has no tables yet. Call resequencer run first.\n"
@@ -58,8 +60,11 @@ def terminal(tmp_path):
 
 @pytest.mark.integration
 def test_the_server_is_reused_until_the_profile_changes_and_ends_with_its_lake(terminal):
-    assert terminal("status") == STARTED + EMPTY
+    starting = terminal.start("status")
+    while starting.poll() is None and not (terminal.folder / ".resequencer/scratch").exists():
+        time.sleep(0.1)
     assert terminal("status") == EMPTY
+    assert starting.communicate(timeout=300)[1] == STARTED + EMPTY
     run = terminal.start("run", stdout=subprocess.PIPE)
     assert "Reading the project" in wait_for(run, "Reading the project")
     run.send_signal(signal.SIGINT)
@@ -71,7 +76,7 @@ def test_the_server_is_reused_until_the_profile_changes_and_ends_with_its_lake(t
 
     with (terminal.folder / "profiles.yml").open("a") as profile:
         profile.write("# changed\n")
-    assert terminal("status") == STARTED + EMPTY
+    assert terminal("status").endswith(f"other settings or older code.\n{STARTED}{EMPTY}")
     assert not left_running(first)
     assert "WARN" not in (terminal.folder / "logs/server.log").read_text()
     shutil.rmtree(terminal.folder / ".resequencer")
@@ -125,3 +130,11 @@ def test_the_fingerprint_has_the_profiles_variables_and_the_code(tmp_path, monke
     second = fingerprint(profile)
     os.utime(code, (0, 0))
     assert len({first, second, fingerprint(profile)}) == 3
+
+
+def test_only_the_embedded_lake_is_served(monkeypatch):
+    monkeypatch.chdir(ROOT)
+    adapters = {"embedded": "sparksession", "plain": "spark", "connect": None, "thrift": None, "typo": None}
+    assert {target: embedded_adapter(None, target) for target in adapters} == adapters
+    monkeypatch.setenv("DBT_PROFILE", "production")
+    assert embedded_adapter(None, "embedded") is None

@@ -1,12 +1,14 @@
 """When Java gets the class archive, and when a new clock needs a new parse."""
 
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 
-from dbt.adapters.sparksession import parsing
+from dbt.adapters.sparksession import parsing, starting
 from dbt.adapters.sparksession.java_options import class_list, with_java_options
 from resequencer import class_archive
+from resequencer.server import lifetime
 
 OPTIONS = "spark.driver.extraJavaOptions"
 OF_A_RUN = "org/apache/spark/sql/execution/window/WindowExec\norg/apache/spark/sql/delta/files/DeltaFileFormatWriter$\n"
@@ -50,3 +52,13 @@ def test_the_clock_counts_for_the_parse_only_if_a_user_reads_it(tmp_path, monkey
     checked = parsing._state_check(SimpleNamespace(root_project=project, all_projects={"mine": project}))
     assert checked == (given if counts else {"other": 1})
     assert project.cli_vars == given
+
+
+def test_a_run_and_an_idle_server_ask_for_the_archive(monkeypatch, tmp_path):
+    monkeypatch.setattr(class_archive, "build_in_background", build := Mock())
+    monkeypatch.setattr(starting, "_start", Mock())
+    monkeypatch.setattr(starting, "get_flags", lambda: SimpleNamespace(WHICH="run"))
+    monkeypatch.setattr(starting, "SparkContext", SimpleNamespace(_active_spark_context=None))
+    starting.start_early({})
+    lifetime._use_pause(Mock(**{"sparkContext.getConf.return_value": {"spark.local.dir": str(tmp_path)}}))
+    assert build.call_count == 2

@@ -10,7 +10,9 @@ from resequencer.cli.connecting import add_profile_options, profile_arguments
 from resequencer.cli.invoking import common_arguments
 from resequencer.cli.project import prepare_project, require_project
 from resequencer.environment import lacks_jars
-from resequencer.server.client import hand_over, is_in_terminal
+from resequencer.server.client import hand_over, is_in_terminal, retire
+from resequencer.server.target import embedded_adapter
+from resequencer.serving import default_home, running_server
 
 is_server = False
 """Whether this process is the server."""
@@ -30,6 +32,12 @@ def run_in_server(command: Sequence[str], given: argparse.Namespace, for_dbt: Se
     # A Python caller may collect the output, which a server would not know.
     is_collected = sys.stdout is not sys.__stdout__
     if is_server or is_collected or {"--profile", "--project-dir"} & set(others):
+        return None
+    adapter = embedded_adapter(chosen.profiles_dir, chosen.target)
+    if adapter != "sparksession":
+        # Stock dbt-spark needs the lake for itself.
+        if adapter and (server := running_server(default_home())):
+            retire(server, default_home())
         return None
     may_start = is_in_terminal() and not given.no_server
     if may_start and lacks_jars():

@@ -57,6 +57,8 @@ def table(lake: OpenLake, name: str) -> DataFrame:
         ]
     if not listed:
         raise CommandError("The lake has no tables yet. Call resequencer run first.")
+    if name in _OUTLETS:
+        raise CommandError(f"The lake has no table {name!r} yet. Let resequencer run finish first.")
     names = ", ".join(model.removeprefix(PREFIX) for model in sorted(listed))
     raise CommandError(f"The lake has no table {name!r}. It has {names}.")
 

@@ -63,7 +63,7 @@ def main(arguments: Sequence[str]) -> int:
         return code
     prepare_project(for_dbt)
     progress = Progress()
-    progress.say("Reading the project and starting Spark")
+    progress.say("Reading the project")
     # This import takes seconds, so it comes after the checks.
     from dbt.adapters.factory import FACTORY
     from dbt.cli.main import dbtRunner
@@ -73,7 +73,7 @@ def main(arguments: Sequence[str]) -> int:
     if given.check and not given.test and not any(map(_SELECTS.match, for_dbt)):
         command += [
             "--select",
-            "resource_type:model resource_type:seed",
+            "+resource_type:model",
             _CHECKS,
             "--indirect-selection",
             "empty",

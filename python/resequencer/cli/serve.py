@@ -60,10 +60,6 @@ def _serve(given: argparse.Namespace, first: socket.socket | None) -> None:
         raise CommandError("This lake already has a server. Stop it with: resequencer stop")
     if home is None or credentials.type != "sparksession" or "spark.remote" in parameters:
         raise CommandError("This target cannot be served. Use --target embedded.")
-    if first and home.resolve() != default_home().resolve():
-        raise CommandError(
-            "Later commands would not find this server. Set RESEQUENCER_HOME to the lake's folder."
-        )
 
     print("Starting Spark ...", flush=True)
     delegating.is_server = True

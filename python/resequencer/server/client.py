@@ -56,6 +56,7 @@ def retire(server: Server, home: Path) -> bool:
             print("The lake's server keeps its earlier settings until: resequencer stop", file=sys.stderr)
         return False
     with connection:
+        print("Stopping the lake's server, which has other settings or older code.", file=sys.stderr)
         stop(server, home)
     return True
 
@@ -104,9 +105,8 @@ def _start(profile_arguments: list[str]) -> socket.socket | None:
                 pass_fds=[theirs.fileno()],
                 start_new_session=True,
             )
-    if connection := _if_greeted(ours):
         print(_STARTED, file=sys.stderr)
-    return connection
+    return _if_greeted(ours)
 
 
 def _if_greeted(connection: socket.socket) -> socket.socket | None:

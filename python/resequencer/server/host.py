@@ -11,12 +11,23 @@ import time
 import traceback
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout, suppress
+from multiprocessing import resource_tracker
 from queue import Empty, SimpleQueue
 from threading import Lock, Thread, main_thread
 from types import FrameType
 from typing import TextIO
 
 from resequencer.server.client import GREETING
+from resequencer.serving import TOKEN_VARIABLE
+
+_OF_JAVA = (
+    TOKEN_VARIABLE,
+    "SPARK_HOME",
+    "SPARK_DIST_CLASSPATH",
+    "SPARK_LOCAL_IP",
+    "PYSPARK_PYTHON",
+    "LC_ALL",
+)
 
 
 class Host:
@@ -30,6 +41,8 @@ class Host:
         self._current: socket.socket | None = None
         # dbt's loggers outlive a command, so these descriptors stay open. Java keeps 1 and 2 for good.
         self._outputs = [os.dup(1), os.dup(2)]
+        # dbt would start this helper process during a command, and it would keep that client's pipe open.
+        resource_tracker.ensure_running()
         self.is_ending = False
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGUSR1):
             signal.signal(number, self._interrupt)
@@ -122,7 +135,7 @@ def _lent(own: int, output: int, encoding: str) -> Iterator[TextIO]:
 def _adopt(environment: Mapping[str, str]) -> None:
     """Take over a client's variables. Those that the server has set for its Java stay."""
     for name in {*os.environ, *environment}:
-        if name in os.environ and name.startswith(("SPARK_", "PYSPARK_", "LC_ALL")):
+        if name in os.environ and name in _OF_JAVA:
             continue
         if name in environment:
             os.environ[name] = environment[name]

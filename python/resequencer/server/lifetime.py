@@ -24,7 +24,7 @@ from dbt.adapters.sparksession.locks import claim
 from dbt.adapters.sparksession.starting import answering_java
 from resequencer import class_archive
 from resequencer.server.host import Host
-from resequencer.serving import Server, announced, has_users
+from resequencer.serving import Server, announced, become_server, has_users
 
 READY = """\
 Spark is ready on 127.0.0.1:{port}. Stop it with Ctrl-C, or with: resequencer stop
@@ -43,6 +43,7 @@ def serve(
 ) -> None:
     """Serve until a signal arrives, the lake is deleted or the server has been idle for too long."""
     claim(home / "lake.lock")
+    become_server(home)
     with ExitStack() as stack:
         # A socket's path must be short. Only this user can enter the folder.
         folder = TemporaryDirectory(prefix="resequencer-")
@@ -87,7 +88,7 @@ def serve(
                 continue
             spark = started.result()
             if SparkContext._gateway.proc.poll() is not None or spark._jsc.sc().isStopped():
-                raise ConnectionError(
+                raise RuntimeError(
                     "Spark has stopped. If it ran out of memory, raise RESEQUENCER_DRIVER_MEMORY."
                 )
             had_paused, has_paused = has_paused, host.idle_seconds() > _PAUSE_SECONDS

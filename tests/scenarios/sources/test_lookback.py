@@ -10,6 +10,8 @@ from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
+import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
@@ -302,3 +304,14 @@ def test_a_cursor_without_a_time_zone(project):
     insert(project, ("timestamp_ntz'2026-01-01 00:00:00'", "m-1", 1, DAY_ONE))
     project.run_for("ledger", as_of=said(DAY_ONE + HOUR))
     assert messages(project) == {"m-1": [DAY_ONE]}
+
+
+def test_each_command_of_a_process_sees_new_files_of_a_parquet_table(project, tmp_path):
+    (folder := tmp_path / "rows").mkdir()
+    pq.write_table(pa.table({"id": [1]}), folder / "a.parquet")
+    project.query("create schema if not exists {s}")
+    project.query(f"create table {{s}}.outside using parquet location '{folder}'")
+    assert len(project.query("select * from {s}.outside")) == 1
+    pq.write_table(pa.table({"id": [2]}), folder / "b.parquet")
+    assert project.invoke("show", "--inline", "select 1").success
+    assert len(project.query("select * from {s}.outside")) == 2

@@ -37,6 +37,7 @@ from dbt.adapters.sparksession.session import (
     served_by,
     spark_session,
 )
+from resequencer import class_archive
 
 if TYPE_CHECKING:
     import agate
@@ -200,6 +201,7 @@ class SparksessionConnectionManager(SparkConnectionManager):  # type: ignore[mis
         super().cleanup_all()
         end_command()
         if isinstance(sys.exception(), KeyboardInterrupt):
+            class_archive.cancel_build()
             raise interrupted()
 
     @contextmanager

@@ -3,6 +3,7 @@
 import gc
 import os
 import subprocess
+import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from threading import Thread
@@ -32,8 +33,8 @@ def _print_errors(reader: int) -> None:
     with os.fdopen(reader, "rb") as lines:
         for line in lines:
             if not line.startswith(_NOTICES):
-                with suppress(OSError):
-                    os.write(2, line)
+                with suppress(OSError, ValueError):
+                    sys.stderr.write(line.decode(errors="replace"))
 
 
 def end_java() -> None:

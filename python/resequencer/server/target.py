@@ -1,0 +1,39 @@
+"""Finds out whether a command uses the embedded lake, without the seconds that importing dbt takes."""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+
+import yaml
+from jinja2 import TemplateError
+from jinja2.sandbox import SandboxedEnvironment
+
+from resequencer.serving import default_home
+
+_CHOOSES_OTHERWISE = re.compile("DBT_(PROFILE|PROJECT_DIR|ENGINE_(PROFILE|PROFILES_DIR|PROJECT_DIR|TARGET))")
+
+
+def embedded_adapter(profiles: Path | None, target: str | None) -> str | None:
+    """The type of a target whose metastore is in RESEQUENCER_HOME. None for any other, and if in doubt."""
+    if any(map(_CHOOSES_OTHERWISE.fullmatch, os.environ)):
+        return None
+    folder = profiles or (Path() if Path("profiles.yml").is_file() else Path.home() / ".dbt")
+    try:
+        name = yaml.safe_load(Path("dbt_project.yml").read_bytes())["profile"]
+        profile = yaml.safe_load((folder / "profiles.yml").read_bytes())[_rendered(name)]
+        output = profile["outputs"][target or _rendered(profile["target"])]
+        parameters = output["server_side_parameters"]
+        metastore = _rendered(parameters["spark.hadoop.javax.jdo.option.ConnectionURL"])
+    except (OSError, yaml.YAMLError, TemplateError, LookupError, TypeError):
+        return None
+    derby = re.match("jdbc:derby:(?:;databaseName=)?([^;]+)", metastore)
+    is_here = derby and Path(derby[1]).parent.resolve() == default_home().resolve()
+    # With var(), the settings could differ in each command.
+    is_fixed = "spark.remote" not in parameters and not re.search(r"\bvar\(", str(output))
+    return output.get("type") if is_here and is_fixed else None
+
+
+def _rendered(text: str) -> str:
+    return SandboxedEnvironment().from_string(text).render(env_var=os.environ.get)
