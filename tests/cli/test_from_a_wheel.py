@@ -214,4 +214,4 @@ def test_the_server_takes_edited_settings_and_a_new_file_for_the_report(user):
     count_runs()
     user(blocks(PAGE, "sh")[-1])
     assert "Of 9 messages: 8 released" in (user.folder / "target/report.html").read_text()
-    assert '"ruleset":"messages"' in user("resequencer show throughput_baseline --format jsonl")
+    assert '"basis":"simulated"' in user("resequencer show throughput_baseline --format jsonl")

@@ -105,7 +105,6 @@ def in_force(project: Project) -> dict[str, list[int]]:
     return {name: [json.loads(row["groups"])[name]["bake_us"] // 1000 for row in rows] for name in INITIAL}
 
 
-@pytest.mark.long(part="histories")
 def test_what_is_advised_by_a_run_holds_for_the_next(project: Project) -> None:
     """The advice is real. In a day of messages, 2 % are late by up to 8 minutes."""
     chance = random.Random(7)

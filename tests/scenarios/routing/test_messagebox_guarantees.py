@@ -432,7 +432,6 @@ def with_contents(project: Project) -> list[tuple[str, str]]:
     return sorted(found)
 
 
-@pytest.mark.long(part="messagebox")
 @pytest.mark.parametrize("table", ["resequencer__messagebox", "resequencer__ledger"])
 def test_m3_contents_are_written_once(costs: Costs, table: str) -> None:
     """M3: five matches a message, one of them ordered, of 100 B and of 10 kB, are as many bytes; contents are in arrivals only."""
@@ -441,7 +440,6 @@ def test_m3_contents_are_written_once(costs: Costs, table: str) -> None:
     assert with_contents(costs.project) == [("resequencer__arrivals", "raw_record")]
 
 
-@pytest.mark.long(part="messagebox")
 def test_m6_a_run_costs_what_is_new(costs: Costs) -> None:
     """M6: what a run reads of the MessageBox are the messages that are new and what is open, however much was routed before."""
     _, _, third, fourth = (read["resequencer__messagebox"] for read in costs.read)
