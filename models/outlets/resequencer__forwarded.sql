@@ -7,8 +7,14 @@ with forwarded as (
     {%- else -%}
     -- Without rules, Spark need not resolve the decoder.
     select
-        '' as message_id, '' as entity, '' as forwarded_by, '' as original_sequence_id, '' as sequence_id,
-        timestamp_micros(0) as arrived_at, 0L as intake, 0L as place
+        '' as message_id,
+        '' as entity,
+        '' as forwarded_by,
+        '' as original_sequence_id,
+        '' as sequence_id,
+        timestamp_micros(0) as arrived_at,
+        0L as intake,
+        0L as place
     where false
     {%- endif %}
 
