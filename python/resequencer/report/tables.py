@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
@@ -364,8 +363,9 @@ def read(relations: Mapping[str, str], session: Any) -> Tables:
     """
     frames: dict[str, pd.DataFrame | None] = dict.fromkeys(_QUERIES)
     buckets: dict[str, timedelta] = {}
-
-    def read_one(name: str) -> pd.DataFrame:
+    for name, query in _QUERIES.items():
+        if MODELS[name] not in relations:
+            continue
         values: dict[str, Any] = {"relation": relations[MODELS[name]], "begin_us": _MONDAY_US}
         if name in _SPANS:
             span = session.sql(_SPANS[name].format(**values)).toPandas()
@@ -374,16 +374,11 @@ def read(relations: Mapping[str, str], session: Any) -> Tables:
             values["bucket_us"] = buckets[name] // timedelta(microseconds=1)
             for bound, moment in span.iloc[0].items():
                 values[str(bound)] = "null" if pd.isna(moment) else int(moment)
-        frame = session.sql(_QUERIES[name].format(**values)).toPandas()
+        frame = session.sql(query.format(**values)).toPandas()
         # Times are read as numbers, because timestamps would be converted to the session's time zone.
         for column in {"slice_start", "bucket_start", "clock"} & set(frame.columns):
             frame[column] = pd.to_datetime(frame[column], unit="us")
-        return frame
-
-    built = [name for name in _QUERIES if MODELS[name] in relations]
-    # Planning a query keeps only one core busy.
-    with ThreadPoolExecutor(2) as pool:
-        frames.update(zip(built, pool.map(read_one, built), strict=True))
+        frames[name] = frame
     if frames["runs"] is not None:
         commits = session.sql(_COMMITS.format(relation=relations[MODELS["runs"]]))
         moments = commits.selectExpr("unix_micros(timestamp) as ended_us", "userMetadata as stamp").toPandas()
