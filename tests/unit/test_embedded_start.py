@@ -42,6 +42,7 @@ def start(monkeypatch, tmp_path, at_exit):
     builder.getOrCreate.side_effect = NotStartedError
     monkeypatch.setattr(session, "SparkSession", spark)
     monkeypatch.setattr(session, "claim", lambda _: None)
+    monkeypatch.setattr(session, "start_java", lambda _: None)
     monkeypatch.setattr(session.SparkContext, "_active_spark_context", None)
 
     def start(settings, metastore=tmp_path / "metastore"):
