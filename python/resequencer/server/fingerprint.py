@@ -1,4 +1,4 @@
-"""Digests of everything that a server reads only at its start. dbt reads SQL and settings anew each time."""
+"""Hashes of the inputs that a server reads only at its start. Each command reads SQL and settings again."""
 
 from __future__ import annotations
 

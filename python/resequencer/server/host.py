@@ -39,7 +39,7 @@ class Host:
         self._busy = Lock()
         self._used_at = time.monotonic()
         self._current: socket.socket | None = None
-        # dbt's loggers outlive a command, so these descriptors stay open. Java keeps 1 and 2 for good.
+        # These copies stay open, because dbt's loggers outlive a command. Java inherits only 1 and 2.
         self._outputs = [os.dup(1), os.dup(2)]
         # dbt would start this helper process during a command, and it would keep that client's pipe open.
         resource_tracker.ensure_running()
