@@ -116,7 +116,7 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
                     signal.signal(signal.SIGINT, on_interrupt)
                 _follow_moved_lake(session, parameters)
             _session = session
-        elif "spark.remote" not in parameters:
+        elif SparkContext._active_spark_context is not None:
             # Spark keeps the file listing of a Parquet or CSV table, so this command would miss new rows.
             session._jsparkSession.sessionState().catalog().invalidateAllCachedTables()
         _given = given
