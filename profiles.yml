@@ -46,8 +46,6 @@ resequencer:
         # Below a join with a single row, Spark merges partitions only up to this size. Its default of 1 MB makes too many tasks.
         spark.sql.adaptive.coalescePartitions.minPartitionSize: 8m
         spark.shuffle.sort.bypassMergeThreshold: "1"
-        # Each sort, join and broadcast takes at least one page, which Java fills with zeros. The default is up to 64 MB.
-        spark.buffer.pageSize: 2m
         # Ledger rows have over a hundred fields. These limits let Spark fuse many steps into one Java method of over 8,000 bytes.
         # That also needs -XX:-DontCompileHugeMethods, which is set above.
         spark.sql.codegen.hugeMethodLimit: "65535"

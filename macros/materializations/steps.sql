@@ -87,7 +87,7 @@
 {% macro drop_steps(of_model=none) -%}
     {#- Drops the views and scratch tables that `store_steps` has made for a model, by default for this one. -#}
     {%- for made in run_cache().get('steps', {}).pop(of_model or model.unique_id, []) | reverse -%}
-        {%- do adapter.drop_step_view(made.split()[-1]) if has_session() and made.startswith('view') else run_query('drop ' ~ made) -%}
+        {%- do run_query('drop ' ~ made) -%}
     {%- endfor -%}
     {%- do adapter.forget_steps() if adapter.type() == 'sparksession' -%}
 {%- endmacro %}

@@ -27,7 +27,7 @@ from dbt.adapters.sparksession.errors import ComputationError, ConfigurationErro
 from dbt.adapters.sparksession.kafka import KafkaError, Partition, has_client, list_partitions
 from dbt.adapters.sparksession.narrow_writes import REPLACES_PARTITIONS, overwrite_without
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
-from dbt.adapters.sparksession.session import compute_once, drop_view, session_settings, spark_session
+from dbt.adapters.sparksession.session import compute_once, session_settings, spark_session
 from dbt.adapters.sparksession.starting import start_early
 from dbt.adapters.sparksession.steps import nest_steps
 from resequencer.reading.folders import find_obstacles
@@ -100,12 +100,6 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         logger.debug(f"Computed once, for all that read {view}:\n{query}")
         self._past_records_that_raise(make)
         self._model.makings.append(make)
-
-    @available.parse_none  # type: ignore[untyped-decorator]
-    def drop_step_view(self, view: str) -> None:
-        """Drops a step's temporary view (session.py); not over Thrift."""
-        with self._at_work(f"drop view {view}"):
-            drop_view(view)
 
     @available.parse_none  # type: ignore[untyped-decorator]
     def forget_steps(self) -> None:

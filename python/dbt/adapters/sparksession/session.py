@@ -226,15 +226,6 @@ def compute_once(name: str, query: str, is_lazy: bool) -> None:
         _kept(frame).createOrReplaceTempView(name)
 
 
-def drop_view(name: str) -> None:
-    """Drops a temporary view that is not cached. `drop view` would compare its plan with the cached ones."""
-    assert _session is not None
-    if SparkContext._active_spark_context is None:
-        _session.catalog.dropTempView(name)
-    else:
-        _session._jsparkSession.sessionState().catalog().dropTempView(name)
-
-
 def _kept(frame: DataFrame) -> DataFrame:
     """Checkpoints a query on the workers, or in the profile's checkpoint folder if workers may be lost.
 
