@@ -14,7 +14,7 @@
     {%- elif step == 'releases' %}
         if(kind = 'state' and holds_whole and extras.state.left_threshold is null, null, so_far) as release
     {%- elif step == 'waits' %}
-        so_far and coalesce(not holds_whole or release_moment.us <= (select batch.clock_us from batch), false) as is_in_line
+        so_far and coalesce(not standing.holds_whole or release_moment.us <= (select batch.clock_us from batch), false) as is_in_line
     {%- elif step == 'rows' %}
         if(is_pending and holds_whole, null, so_far) as release_position
     {%- endif %}

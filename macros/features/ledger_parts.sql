@@ -70,6 +70,6 @@
         order_groups.algorithm, order_groups.is_ranked, order_groups.holds_whole, order_groups.heartbeat_us, order_groups.delivers,
         order_groups.max_stand_ins, order_groups.ttl_us
     {%- elif step == 'waits' %}
-        algorithm in ('contiguous', 'linked') as has_predecessors
+        standing.algorithm in ('contiguous', 'linked') as has_predecessors
     {%- endif %}
 {%- endmacro %}

@@ -60,7 +60,7 @@
     {%- elif step == 'releases' %}
         so_far and not was_gap_filled as is_late
     {%- elif step == 'waits' %}
-        if(was_gap_filled, null, so_far) as late_by_ms
+        if(standing.was_gap_filled, null, so_far) as late_by_ms
     {%- elif step == 'row kinds' %}
         concat(so_far, if(is_unpassed_fill and state.closed_us is null, array('fill'), array())) as further_rows
     {%- elif step == 'row flags' %}

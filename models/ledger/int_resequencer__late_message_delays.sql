@@ -19,15 +19,28 @@ concerned as (
 
 ),
 
+entries as (
+
+    select /*+ shuffle_hash(concerned) */ verdicts.*
+    from verdicts
+    left semi join concerned
+        on
+            verdicts.sequence_hash = concerned.sequence_hash
+            and verdicts.sequence_id = concerned.sequence_id
+            and verdicts.epoch = concerned.epoch
+    where verdicts.reason = 'late' or verdicts.kind not in ('message', 'range') or verdicts.is_ready
+
+),
+
 events as (
 
     -- For sequences with a late message: one row per late message, release and previous threshold.
-    select /*+ shuffle_hash(concerned) */
-        verdicts.sequence_hash,
-        verdicts.sequence_id,
-        verdicts.epoch,
-        verdicts.arrival_moment,
-        {{ original_arrival('verdicts.') }} as original_arrival,
+    select
+        sequence_hash,
+        sequence_id,
+        epoch,
+        arrival_moment,
+        {{ original_arrival() }} as original_arrival,
         {% set columns -%}
         coalesce(reason = 'late', false) as is_late,
         case when reason = 'late' then arrival_moment when {{ occupies_number() }} then release_moment end as at,
@@ -41,13 +54,7 @@ events as (
         end as release
         {%- endset -%}
         {{ with_feature_columns('releases', columns) }}
-    from verdicts
-    left semi join concerned
-        on
-            verdicts.sequence_hash = concerned.sequence_hash
-            and verdicts.sequence_id = concerned.sequence_id
-            and verdicts.epoch = concerned.epoch
-    where verdicts.reason = 'late' or verdicts.kind not in ('message', 'range') or verdicts.is_ready
+    from entries
 
 ),
 
