@@ -155,7 +155,7 @@ def main() -> None:
     )
     parser.add_argument("--arrivals", type=int, help="arrivals to generate; default: depends on the row")
     parser.add_argument(
-        "--rounds", type=int, default=3, help="measured rounds, after a warm-up (a-cold and java have none)"
+        "--rounds", type=int, default=3, help="measured rounds, which follow a warm-up in most rows"
     )
     parser.add_argument(
         "--landings",
