@@ -25,7 +25,7 @@ setup: $(READY) ## Install what a run needs: Python packages, Java and Spark's j
 
 # The same without Python's bytecode and Java's class archive, which take a minute or two.
 installed: $(READY)
-	@$(BIN)/python -m resequencer.environment java jars
+	@$(BIN)/python -m resequencer.setup.environment java jars
 
 tools: installed $(TOOLS_READY) ## Also install the test and lint tools.
 
@@ -132,10 +132,10 @@ classes: build
 	@$(BIN)/resequencer setup
 
 browser: installed
-	@$(BIN)/python -m resequencer.environment browser
+	@$(BIN)/python -m resequencer.setup.environment browser
 
 broker: installed
-	@$(BIN)/python -m resequencer.environment broker
+	@$(BIN)/python -m resequencer.setup.environment broker
 
 # Two workers, each with a Spark of its own, take one group of tests after the other. pytest comes last in each command, so
 # that its closing line is the last of the output.

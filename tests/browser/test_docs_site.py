@@ -19,7 +19,7 @@ from playwright.sync_api import Page, expect, sync_playwright
 from tests.support.browser import BROWSER_ARGUMENTS, PROJECT, SCREENSHOTS
 
 from resequencer.cli.docs import INTRODUCTION_ENDS, PLAIN_PATH, STEP, prepare, write_page
-from resequencer.environment import BROWSER_VARIABLE, browser_command
+from resequencer.setup.environment import BROWSER_VARIABLE, browser_command
 
 MODEL = "resequencer__released"
 ANCESTORS = {"resequencer_landing.messages", "resequencer__arrivals", "resequencer__ledger"}

@@ -22,8 +22,8 @@ from resequencer.cli.outlets import selection
 from resequencer.cli.progress import Progress
 from resequencer.cli.project import VENDORED, link_package
 from resequencer.cli.show import table_lines
-from resequencer.environment import CHECKS
-from resequencer.serving import Server, announced, running_server
+from resequencer.server.discovery import Server, announced, running_server
+from resequencer.setup.environment import CHECKS
 
 GETTING_STARTED = read("docs/getting-started.md")
 

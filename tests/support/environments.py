@@ -25,6 +25,6 @@ def environment_with(*requirements):
             subprocess.run([*install, *requirements], check=True)
             if any(one.startswith("pyspark==4") for one in requirements):
                 ours = {**os.environ, "PYTHONPATH": str(ROOT / "python")}
-                subprocess.run([python, "-m", "resequencer.environment", "jars"], env=ours, check=True)
+                subprocess.run([python, "-m", "resequencer.setup.environment", "jars"], env=ours, check=True)
             (folder / "ready").touch()
     return python.parent

@@ -7,7 +7,7 @@ from contextlib import suppress
 import pytest
 from hypothesis import settings
 
-from resequencer import class_archive
+from resequencer.setup import class_archive
 
 
 def pytest_configure(config):

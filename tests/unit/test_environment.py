@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from resequencer import environment
-from resequencer.environment import EnvironmentProblemError, Jar
+from resequencer.setup import environment
+from resequencer.setup.environment import EnvironmentProblemError, Jar
 
 
 def fake_java(home: Path, version_line: str) -> None:

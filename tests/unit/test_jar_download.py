@@ -10,7 +10,7 @@ from urllib.parse import quote
 
 import pytest
 
-from resequencer import environment, java_environment
+from resequencer.setup import environment, java_environment
 
 CONTENT, PASSWORD = b"a library", 'p"a\\s s#@'
 JAR = environment.Jar("com.example:library:2.0", hashlib.sha256(CONTENT).hexdigest())

@@ -12,14 +12,14 @@ from tests.support.process import left_running
 
 from dbt.adapters.sparksession import parsing, starting
 from dbt.adapters.sparksession.java_options import class_list, with_java_options
-from resequencer import class_archive
 from resequencer.server import lifetime
+from resequencer.setup import class_archive
 
 OPTIONS = "spark.driver.extraJavaOptions"
 OF_A_RUN = "org/apache/spark/sql/execution/window/WindowExec\norg/apache/spark/sql/delta/files/DeltaFileFormatWriter$\n"
 SHORT_COMMAND = """
 import pathlib, sys
-from resequencer import class_archive
+from resequencer.setup import class_archive
 class_archive.ARCHIVE = pathlib.Path(sys.argv[1])
 class_archive.build_in_background()
 """

@@ -13,7 +13,7 @@ from resequencer.cli.arguments import CommandError
 from resequencer.cli.project import prepare_project, require_project
 from resequencer.lake import lake_of_profile
 from resequencer.relations import Relations, named_by_dbt
-from resequencer.serving import default_home, profile_selection, running_server
+from resequencer.server.discovery import default_home, profile_selection, running_server
 
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession

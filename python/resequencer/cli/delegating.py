@@ -9,10 +9,10 @@ from collections.abc import Sequence
 from resequencer.cli.connecting import add_profile_options, profile_arguments
 from resequencer.cli.invoking import common_arguments
 from resequencer.cli.project import prepare_project, require_project
-from resequencer.environment import lacks_jars
 from resequencer.server.client import hand_over, is_in_terminal, retire
+from resequencer.server.discovery import default_home, running_server
 from resequencer.server.target import embedded_adapter
-from resequencer.serving import default_home, running_server
+from resequencer.setup.environment import lacks_jars
 
 is_server = False
 """Whether this process is the server."""

@@ -11,7 +11,7 @@ from importlib import import_module
 from importlib.metadata import version
 
 from resequencer.cli.arguments import CommandError
-from resequencer.environment import EnvironmentProblemError
+from resequencer.setup.environment import EnvironmentProblemError
 
 COMMANDS = {
     "init": "Write a dbt project for your files into the current folder.",

@@ -13,10 +13,10 @@ import yaml
 
 from resequencer.cli.arguments import CommandError
 from resequencer.cli.invoking import common_arguments, with_variables
-from resequencer.environment import CHECKS, java_problem, lacks_jars
-from resequencer.java_environment import prepare_java_environment
 from resequencer.lake import load_credentials
 from resequencer.package import bundled_package
+from resequencer.setup.environment import CHECKS, java_problem, lacks_jars
+from resequencer.setup.java_environment import prepare_java_environment
 
 VENDORED = Path("vendor/resequencer")
 """Where a project made by `resequencer init` finds the package. Its files then name no machine's paths."""

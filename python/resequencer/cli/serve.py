@@ -18,8 +18,14 @@ from resequencer.cli.main import main as run_command
 from resequencer.cli.project import prepare_project
 from resequencer.lake import credentials_of_profile, profiles_folder
 from resequencer.server.client import retire
+from resequencer.server.discovery import (
+    TOKEN_VARIABLE,
+    Server,
+    default_home,
+    profile_selection,
+    running_server,
+)
 from resequencer.server.fingerprint import digest, fingerprint
-from resequencer.serving import TOKEN_VARIABLE, Server, default_home, profile_selection, running_server
 
 DESCRIPTION = """\
 Keep Spark running for this lake, until Ctrl-C, SIGTERM or resequencer stop.

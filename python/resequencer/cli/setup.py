@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from resequencer.class_archive import ensure_archive
 from resequencer.cli.arguments import Parser
 from resequencer.cli.project import link_package
-from resequencer.environment import CHECKS
+from resequencer.setup.class_archive import ensure_archive
+from resequencer.setup.environment import CHECKS
 
 DESCRIPTION = """\
 Check Java, and install Spark's jars and the dbt package. Plain dbt works after that."""

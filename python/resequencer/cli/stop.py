@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from resequencer.cli.arguments import Parser
 from resequencer.cli.project import require_project
 from resequencer.server.client import stop
-from resequencer.serving import default_home, running_server
+from resequencer.server.discovery import default_home, running_server
 
 
 def main(arguments: Sequence[str]) -> int:

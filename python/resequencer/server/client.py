@@ -16,8 +16,8 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from resequencer.environment import is_ci
-from resequencer.serving import Server, default_home, running_server
+from resequencer.server.discovery import Server, default_home, running_server
+from resequencer.setup.environment import is_ci
 
 GREETING = b"+"
 IDLE_MINUTES = 15

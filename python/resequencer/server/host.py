@@ -18,7 +18,7 @@ from types import FrameType
 from typing import TextIO
 
 from resequencer.server.client import GREETING
-from resequencer.serving import TOKEN_VARIABLE
+from resequencer.server.discovery import TOKEN_VARIABLE
 
 _OF_JAVA = (
     TOKEN_VARIABLE,

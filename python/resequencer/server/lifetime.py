@@ -22,9 +22,9 @@ from dbt.adapters.sparksession import session
 from dbt.adapters.sparksession.java_options import class_list
 from dbt.adapters.sparksession.locks import claim
 from dbt.adapters.sparksession.starting import answering_java
-from resequencer import class_archive
+from resequencer.server.discovery import Server, announced, become_server, has_users
 from resequencer.server.host import Host
-from resequencer.serving import Server, announced, become_server, has_users
+from resequencer.setup import class_archive
 
 READY = """\
 Spark is ready on 127.0.0.1:{port}. Stop it with Ctrl-C, or with: resequencer stop

@@ -10,7 +10,7 @@ import yaml
 from jinja2 import TemplateError
 from jinja2.sandbox import SandboxedEnvironment
 
-from resequencer.serving import default_home
+from resequencer.server.discovery import default_home
 
 _CHOOSES_OTHERWISE = re.compile("DBT_(PROFILE|PROJECT_DIR|ENGINE_(PROFILE|PROFILES_DIR|PROJECT_DIR|TARGET))")
 

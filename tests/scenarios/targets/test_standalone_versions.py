@@ -8,7 +8,7 @@ import pytest
 from tests.support.environments import ROOT, environment_with
 from tests.support.java import COMPILES_ONCE
 
-from resequencer.maven import download
+from resequencer.setup.maven import download
 
 # From Spark 3.5.6 on, Delta 3.3.2 cannot run dbt's `create or replace table` (delta-io/delta#4671).
 JARS = {

@@ -11,7 +11,7 @@ from tests.support.databases.servers import wait_until
 from tests.support.environments import ROOT
 from tests.support.java import COMPILES_ONCE
 
-from resequencer.maven import download
+from resequencer.setup.maven import download
 
 VERSION = "3.7.1.Final"
 SETTINGS = {

@@ -37,7 +37,7 @@ from dbt.adapters.sparksession.session import (
     served_by,
     spark_session,
 )
-from resequencer import class_archive
+from resequencer.setup import class_archive
 
 if TYPE_CHECKING:
     import agate

@@ -10,7 +10,7 @@ from dbt_common.exceptions import CompilationError, DbtBaseException, DbtRuntime
 from py4j.protocol import Py4JNetworkError
 from pyspark.errors import AnalysisException, PySparkException
 
-from resequencer.environment import JAVA_REMEDY, java_problem
+from resequencer.setup.environment import JAVA_REMEDY, java_problem
 
 # Java stack traces, as Spark, Spark Connect and Py4J put them into their messages.
 _JAVA_STACK = re.compile(

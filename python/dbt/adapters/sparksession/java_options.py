@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from importlib.resources import files
 from pathlib import Path
 
-from resequencer import class_archive
-from resequencer.environment import spark_default
+from resequencer.setup import class_archive
+from resequencer.setup.environment import spark_default
 
 _JAVA_OPTIONS = "spark.driver.extraJavaOptions"
 _LOGGING = re.compile(r"-Dlog4j2\.configurationFile=([^\s\",:]+)(?=\s|$)")

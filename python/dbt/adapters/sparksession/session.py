@@ -33,11 +33,11 @@ from dbt.adapters.sparksession.java_options import class_list, is_local, with_ja
 from dbt.adapters.sparksession.java_process import end_java, start_java
 from dbt.adapters.sparksession.locks import claim, is_locked_by_derby
 from dbt.adapters.sparksession.scratch import CHECKPOINT_DIR, LOCAL_DIR, create_scratch
-from resequencer import class_archive
-from resequencer.java_environment import prepare_java_environment
 from resequencer.server.client import retire
+from resequencer.server.discovery import running_server
 from resequencer.server.fingerprint import digest
-from resequencer.serving import running_server
+from resequencer.setup import class_archive
+from resequencer.setup.java_environment import prepare_java_environment
 
 SERVED = "resequencer.served"
 """This key marks the parameters of an embedded target that `resequencer serve` runs."""

@@ -10,8 +10,8 @@ from dbt.flags import get_flags
 from pyspark import SparkContext
 
 from dbt.adapters.sparksession.session import spark_session
-from resequencer import class_archive
-from resequencer.serving import TOKEN_VARIABLE
+from resequencer.server.discovery import TOKEN_VARIABLE
+from resequencer.setup import class_archive
 
 _COMMANDS_WITH_SQL = ("run", "build", "test", "show", "run-operation")
 _SWITCH_SECONDS = 0.0002

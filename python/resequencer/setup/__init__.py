@@ -1,0 +1,1 @@
+"""Finds, installs and prepares Java and the jars that Spark needs."""

@@ -1,0 +1,288 @@
+"""Dependencies besides Python packages: Java, Spark's extra jars, and a browser and a broker for tests.
+
+`python -m resequencer.setup.environment java jars browser broker` checks the named dependencies. It installs them
+if it can, and otherwise prints what to do. This module needs only the standard library, because
+it must run before anything else works.
+"""
+
+from __future__ import annotations
+
+import argparse
+import hashlib
+import os
+import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable, Sequence
+from importlib.util import find_spec
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from resequencer.setup import maven
+from resequencer.setup.jars import BY_SPARK, JARS, Jar, spark_version
+
+JAVA_VERSIONS = (17, 21)
+"""Major versions of Java that Spark 4 supports; the first is the one that is installed."""
+
+JAVA_REMEDY = (
+    "Install one: Debian or Ubuntu: `apt-get install openjdk-17-jre-headless` as root; Fedora: `dnf"
+    " install java-21-openjdk-headless`; macOS: `brew install openjdk@17`.\nWhere several are installed,"
+    " set JAVA_HOME to the one to use."
+)
+"""The advice that is printed if no suitable Java is found."""
+
+BROWSERS = ("chromium", "chromium-browser", "google-chrome-stable", "google-chrome")
+"""Commands that start a browser the documentation tests can drive, in order of preference."""
+
+BROWSER_VARIABLE = "RESEQUENCER_BROWSER"
+"""Environment variable that names another browser of that family."""
+
+
+class EnvironmentProblemError(Exception):
+    """A dependency is missing and could not be installed. The message says what to do."""
+
+
+BROKER = ("org.apache.kafka:kafka_2.13:4.1.1", "org.apache.kafka:kafka-tools:4.1.1")
+"""A Kafka broker for the tests. It uses all its own dependencies, except that Scala comes from Spark."""
+
+
+def java_command() -> str | None:
+    """Return the Java that Spark will start (`JAVA_HOME` before `PATH`, as Spark does), or None."""
+    home = os.environ.get("JAVA_HOME")
+    if home:
+        return shutil.which(str(Path(home) / "bin" / "java"))
+    return shutil.which("java")
+
+
+def major_version(version_text: str) -> int | None:
+    """Return the major version in the output of `java -version` (8 for 1.8), or None if it is unreadable."""
+    match = re.search(r'version "(\d+)(?:\.(\d+))?', version_text)
+    if match is None:
+        return None
+    first, second = match.groups()
+    return int(second) if first == "1" and second else int(first)
+
+
+def java_problem() -> str | None:
+    """Return the problem with the Java that Spark would start, or None if there is none."""
+    wanted = " or ".join(str(version) for version in JAVA_VERSIONS)
+    command = java_command()
+    if command is None:
+        home = os.environ.get("JAVA_HOME")
+        where = f"JAVA_HOME is {home}, and there is no bin/java in it" if home else "no `java` was found"
+        return f"Spark needs Java {wanted}, but {where}."
+    printed = subprocess.run([command, "-version"], capture_output=True, text=True, check=False)
+    found = major_version(printed.stderr + printed.stdout)
+    if found in JAVA_VERSIONS:
+        return None
+    return f"Spark needs Java {wanted}, but {command} is {f'Java {found}' if found else 'not a usable Java'}."
+
+
+def ensure_java() -> str:
+    """Return a line that names the Java in use. Install Java with apt if it is missing and apt can be used.
+
+    Raises EnvironmentProblemError if no suitable Java is found and none can be installed.
+    """
+    problem = java_problem()
+    for version in JAVA_VERSIONS:
+        if problem is None:
+            break
+        if not can_install_packages():
+            raise EnvironmentProblemError(f"{problem}\n{JAVA_REMEDY}")
+        # Newer Debian releases have only the newer Java, so a failure here means: try the next one.
+        install_package(f"openjdk-{version}-jre-headless")
+        problem = java_problem()
+    if problem is not None:
+        raise EnvironmentProblemError(
+            f"{problem}\nInstalling one did not help. If another Java comes first in PATH, set JAVA_HOME"
+            " (Debian keeps them under /usr/lib/jvm)."
+        )
+    return f"Java: {java_command()}"
+
+
+def browser_command() -> str | None:
+    """Return the browser for the documentation tests, or None if there is none."""
+    chosen = os.environ.get(BROWSER_VARIABLE)
+    if chosen:
+        return shutil.which(chosen)
+    return next((path for path in map(shutil.which, BROWSERS) if path), None)
+
+
+def ensure_browser() -> str:
+    """Return a line that names the browser in use. Install Chromium if none is found and apt can be used.
+
+    Raises EnvironmentProblemError if no browser is found and none can be installed.
+    """
+    if browser_command() is None and not os.environ.get(BROWSER_VARIABLE) and can_install_packages():
+        install_package("chromium")
+    command = browser_command()
+    if command is None:
+        raise EnvironmentProblemError(
+            "The tests of the documentation site need Chromium. Install it (Debian: `apt-get install"
+            f" chromium` as root), or set {BROWSER_VARIABLE} to the path of a Chromium or Chrome."
+        )
+    return f"Browser: {command}"
+
+
+def can_install_packages() -> bool:
+    """Whether system packages can be installed: apt exists and the user is root."""
+    return shutil.which("apt-get") is not None and os.geteuid() == 0
+
+
+def install_package(name: str) -> bool:
+    """Install a Debian package, after fetching the newest package lists; return whether that worked."""
+    print(f"Installing {name} with apt-get ...", flush=True)
+    quiet = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
+    for arguments in (["update"], ["install", "--yes", "--no-install-recommends", name]):
+        done = subprocess.run(
+            ["apt-get", "-qq", *arguments], env=quiet, capture_output=True, text=True, check=False
+        )
+    if done.returncode != 0:
+        print(f"apt-get could not install {name}:\n{done.stderr.strip()}", flush=True)
+    return done.returncode == 0
+
+
+def is_ci() -> bool:
+    """Whether this is a job of continuous integration. Nearly all such systems set the variable."""
+    return os.environ.get("CI", "").lower() not in ("", "0", "false")
+
+
+def pyspark_home() -> Path:
+    """Return the folder of this environment's pyspark.
+
+    Raises EnvironmentProblemError if pyspark is not installed.
+    """
+    spec = find_spec("pyspark")
+    if spec is None or spec.origin is None:
+        raise EnvironmentProblemError("pyspark is not installed in this Python: run `make setup`.")
+    return Path(spec.origin).parent
+
+
+def jar_directory() -> Path:
+    """Return the folder for JARS: pyspark's own, or the user's cache if that is read-only and lacks them."""
+    own = pyspark_home() / "jars"
+    if os.access(own, os.W_OK) or _has_jars(own):
+        return own
+    cache = os.environ.get("XDG_CACHE_HOME") or Path(os.environ.get("HOME", "/"), ".cache")
+    return Path(cache, "resequencer", "jars").absolute()
+
+
+def lacks_jars() -> bool:
+    """Whether a jar is not installed. Unlike `ensure_jars`, this reads no file."""
+    return not _has_jars(jar_directory())
+
+
+def _has_jars(directory: Path) -> bool:
+    return all(os.access(directory / jar.file_name, os.R_OK) for jar in JARS)
+
+
+def is_intact(path: Path, jar: Jar) -> bool:
+    """Whether the file exists and has the pinned checksum."""
+    return path.is_file() and hashlib.sha256(path.read_bytes()).hexdigest() == jar.sha256
+
+
+def ensure_jars(directory: Path) -> str:
+    """Install the jars, so that no later run downloads anything; return a summary.
+
+    Raises EnvironmentProblemError if a jar is unavailable, has the wrong checksum, or cannot be installed.
+    """
+    if spark_version() not in BY_SPARK:
+        raise EnvironmentProblemError(
+            f"pyspark {spark_version()} is not supported. Fix: install one of {', '.join(BY_SPARK)}."
+        )
+    try:
+        missing = [jar for jar in JARS if not is_intact(directory / jar.file_name, jar)]
+        if missing:
+            _install_jars(missing, directory)
+    except OSError as error:
+        raise EnvironmentProblemError(
+            f"The jars cannot be written to {directory}: {error.strerror}."
+            "\nFix: make that folder writable, or set XDG_CACHE_HOME to a writable folder."
+        ) from error
+    return f"Jars: {len(JARS)} in {directory} ({len(missing)} new)"
+
+
+def _install_jars(jars: Sequence[Jar], directory: Path) -> None:
+    for jar in jars:
+        if others := [path for path in jar.versions_in(directory) if not jar.file_name.endswith(path.name)]:
+            raise EnvironmentProblemError(
+                f"Spark would load both {min(others)} and {jar.coordinate}.\nFix: remove that file."
+            )
+    print("Downloading Spark's extra jars ...", flush=True)
+    directory.mkdir(parents=True, exist_ok=True)
+    # Each jar is renamed into place, so that a killed setup leaves no partial one.
+    with TemporaryDirectory(prefix=".resequencer-", dir=directory) as folder:
+        resolve_jars(Path(folder), [jar.coordinate for jar in jars])
+        for jar in jars:
+            if not is_intact(Path(folder, jar.file_name), jar):
+                raise EnvironmentProblemError(
+                    f"{jar.coordinate} is not the file that was pinned (SHA-256 {jar.sha256})."
+                    "\nTry again. If the error persists, the repository has altered the file."
+                )
+            Path(folder, jar.file_name).replace(directory / jar.file_name)
+
+
+def broker_directory() -> Path:
+    """Return the folder in which the `broker` check installs the jars of the tests' Kafka broker."""
+    return Path(sys.prefix) / "kafka" / "jars"
+
+
+def ensure_broker() -> str:
+    """Download the jars of the tests' Kafka broker if they are missing; return a summary.
+
+    Raises EnvironmentProblemError if they cannot be downloaded.
+    """
+    directory = broker_directory()
+    names = [Jar(coordinate, "").file_name for coordinate in BROKER]
+    if not all((directory / name).is_file() for name in names):
+        print("Resolving a Kafka broker for the tests ...", flush=True)
+        resolve_jars(directory, BROKER, transitive=True)
+    return f"Kafka broker: {len(list(directory.glob('*.jar')))} jars in {directory}"
+
+
+def spark_default(name: str) -> str | None:
+    """Return a setting of the user's spark-defaults.conf."""
+    folder = os.environ.get("SPARK_CONF_DIR") or Path(os.environ.get("SPARK_HOME") or pyspark_home(), "conf")
+    try:
+        text = Path(folder, "spark-defaults.conf").read_text(errors="replace")
+    except OSError:
+        return None
+    found = re.search(rf"^\s*{re.escape(name)}[ \t=:]+(.*\S)", text, re.MULTILINE)
+    return found[1] if found else None
+
+
+def resolve_jars(folder: Path, coordinates: Sequence[str], transitive: bool = False) -> None:
+    """Download jars to a folder. Raises EnvironmentProblemError with the cause."""
+    settings = spark_default("spark.jars.ivySettings")
+    ivy = next(pyspark_home().glob("jars/ivy-*.jar"))
+    try:
+        maven.download(java_command() or "java", ivy, coordinates, folder, transitive, settings)
+    except maven.DownloadError as error:
+        raise EnvironmentProblemError(str(error)) from error
+
+
+CHECKS: dict[str, Callable[[], str]] = {
+    "java": ensure_java,
+    "jars": lambda: ensure_jars(jar_directory()),
+    "browser": ensure_browser,
+    "broker": ensure_broker,
+}
+
+
+def main(arguments: Sequence[str] | None = None) -> int:
+    """Check the named dependencies. Install them if possible, and otherwise print what to do."""
+    parser = argparse.ArgumentParser(prog="resequencer.setup.environment", description=main.__doc__)
+    parser.add_argument("what", choices=CHECKS, nargs="+")
+    chosen = parser.parse_args(arguments)
+    try:
+        for what in chosen.what:
+            print(CHECKS[what](), flush=True)
+    except EnvironmentProblemError as problem:
+        print(f"\n{problem}", file=sys.stderr)
+        return 1
+    return 0
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())
