@@ -1,8 +1,8 @@
 """Dependencies besides Python packages: Java, Spark's extra jars, and a browser and a broker for tests.
 
-`python -m resequencer.setup.environment java jars browser broker` checks the named dependencies. It installs them
-if it can, and otherwise prints what to do. This module needs only the standard library, because
-it must run before anything else works.
+`python -m resequencer.setup.environment java jars browser broker` checks the named dependencies.
+It installs them if it can, and otherwise prints what to do. This module needs only the standard library,
+because it must run before anything else works.
 """
 
 from __future__ import annotations
