@@ -1,5 +1,3 @@
-version: 2
-
 # dbt refuses an exposure of a disabled model. These exist only in a clone, so that another project can disable the package.
 exposures:
   - name: resequencer_consumers

@@ -1,5 +1,3 @@
-version: 2
-
 sources:
   - name: resequencer_landing
     description: >

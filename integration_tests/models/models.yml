@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: order_events
     description: Messages of orders in the order that their senders gave them.

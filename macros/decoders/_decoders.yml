@@ -1,5 +1,3 @@
-version: 2
-
 macros:
   - name: hl7
     description: >

@@ -1,5 +1,3 @@
-version: 2
-
 macros:
   - name: body_hash
     description: The bigint by which two messages of one number are compared. A project can override it (docs/customizing.md).

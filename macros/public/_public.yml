@@ -1,5 +1,3 @@
-version: 2
-
 macros:
   - name: explain_match
     description: >

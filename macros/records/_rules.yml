@@ -1,5 +1,3 @@
-version: 2
-
 macros:
   - name: parse_time
     description: The timestamp that a text stands for, or null. A project can override it (docs/customizing.md).

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: py_resequencer__lateness
     description: The data behind resequencer__lateness, which adds a contract. One row per ruleset that has ordered messages.

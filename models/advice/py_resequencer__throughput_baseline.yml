@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: py_resequencer__throughput_baseline
     description: >

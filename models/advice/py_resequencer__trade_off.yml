@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: py_resequencer__trade_off
     description: The data behind resequencer__bake_time_trade_off, which adds a contract. One row per ruleset and bake time.

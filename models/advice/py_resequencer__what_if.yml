@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: py_resequencer__what_if
     description: The data behind resequencer__what_if, which adds a contract. One row per policy and ruleset.

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__closed_sequences_reloaded
     description: >

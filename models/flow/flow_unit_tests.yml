@@ -1,5 +1,3 @@
-version: 2
-
 unit_tests:
   - name: int_resequencer__windows__end_where_the_buffer_does
     model: int_resequencer__windows

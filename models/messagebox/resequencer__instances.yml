@@ -1,5 +1,3 @@
-version: 2
-
 anchors:
   - &unless_lean {enabled: "{{ var('resequencer__all_tests') or not var('resequencer__lean') }}"}
 

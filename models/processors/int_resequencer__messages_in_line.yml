@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__messages_in_line
     description: >

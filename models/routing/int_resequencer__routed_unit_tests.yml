@@ -1,5 +1,3 @@
-version: 2
-
 unit_tests:
   - name: int_resequencer__routed__finds_ruleset_group_and_key
     model: int_resequencer__routed

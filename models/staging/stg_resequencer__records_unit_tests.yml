@@ -1,5 +1,3 @@
-version: 2
-
 unit_tests:
   - name: stg_resequencer__records__reads_records
     model: stg_resequencer__records

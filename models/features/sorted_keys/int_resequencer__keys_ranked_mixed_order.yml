@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__keys_ranked_mixed_order
     description: >

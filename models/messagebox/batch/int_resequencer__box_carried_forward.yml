@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_carried_forward
     description: The open rows of the previous batch. One row per reference that is not done, or instance that has not ended.

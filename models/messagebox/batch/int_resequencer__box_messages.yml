@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_messages
     description: All messages ingested so far. One row per message, with the run that ingested it.

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_run
     description: One row for this MessageBox run, computed after all its inputs have been ingested (macro messagebox_run).

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_match_pairs
     description: One row per message and matching subscription, with its routing mode.

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_messages_matched
     description: The matching subscriptions of each message. One row per row of int_resequencer__box_messages_to_route.

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_messages_to_route
     description: 'Messages to route: newly published ones, and those that a reroute or backfill selects. One row per routing attempt.'

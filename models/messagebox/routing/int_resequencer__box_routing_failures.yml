@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_routing_failures
     description: Messages that no subscription received. One row per failure that was open before this batch, or is new in it.

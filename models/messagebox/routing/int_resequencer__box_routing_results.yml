@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_routing_results
     description: Whether any subscription receives each message, and if not, why. One row per message that this batch routes, unless it is new and certain to be received.

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_latest_subscriptions
     description: The latest version of each subscription, including removed ones. One row per subscription.

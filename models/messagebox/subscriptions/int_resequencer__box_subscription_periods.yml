@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_subscription_periods
     description: One row per subscription and period of this batch in which its status and version do not change.

@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_ordered_instances
     description: "Instances of ordered subscriptions: the ledger's sessions that have not closed. One row per sequence and epoch."

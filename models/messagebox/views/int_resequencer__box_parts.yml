@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_parts
     description: One row per part of a published message, with its content.

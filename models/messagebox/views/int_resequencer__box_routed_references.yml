@@ -1,5 +1,3 @@
-version: 2
-
 models:
   - name: int_resequencer__box_routed_references
     description: Routing decisions with uids. One row per message and matching subscription, and for an instance subscription per instance.

@@ -1,5 +1,3 @@
-version: 2
-
 macros:
   - name: test_closes_at_last_message
     description: >
