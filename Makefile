@@ -179,7 +179,7 @@ test-long: tools ## Run the tests that CI leaves out, part by part. PART=mutants
 			|| $(NONE_SELECTED) || failed=1; \
 	done; [ -z "$$failed" ]
 
-bench: tools broker ## Run the benchmarks, which takes hours. ARGS="--only a d" selects rows, and ARGS=--help lists them.
+bench: tools ## Run the benchmarks, which takes hours. ARGS="--only sort stream" selects rows, and ARGS=--help lists them.
 	$(BIN)/python -m bench $(value ARGS)
 
 clean: ## Remove generated files, except the environment (.venv) and the lake (.resequencer).

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
 from functools import cache, partial
 from multiprocessing import get_context
@@ -10,13 +11,11 @@ from pathlib import Path
 
 from bench.arrivals import generate
 from bench.lake import ROOT, Lake
-from bench.measures import AS_OF, RULESETS, Measure, arrivals_table, in_rounds
-
-ROWS = ("d-plain", "d-rewrite", "a-plain")
+from bench.measures import AS_OF, RULESETS, Measure, arrivals_table, in_pairs
 
 
-def against_bundled(home: Path, rows: list[str], count: int, rounds: int) -> list[Measure]:
-    """a-plain, d-plain: the stock profile only enables Delta. d-rewrite: the adapter without its SQL rewriting."""
+def against_bundled(home: Path, count: int, rounds: int) -> Iterator[Measure]:
+    """stock-small, stock-large: the stock profile only enables Delta."""
     with (
         ProcessPoolExecutor(1, get_context("spawn")) as stock,
         ProcessPoolExecutor(1, get_context("spawn")) as own,
@@ -25,16 +24,9 @@ def against_bundled(home: Path, rows: list[str], count: int, rounds: int) -> lis
         def run(side: str, size: int) -> float:
             return (stock if side == "plain" else own).submit(_run, home, side, size).result()
 
-        measures = []
-        for kind, size, targets in (("d", 0, {"plain": 2.0, "rewrite": 1.1}), ("a", count, {"plain": 1.5})):
-            sides = [side for side in targets if f"{kind}-{side}" in rows]
-            runs = {side: partial(run, side, size) for side in (*sides, "bundled")}
-            times = list(in_rounds(runs, rounds, 1 if size else 2)) if sides else []
-            for side in sides:
-                what = f"{size or 1000:,} new arrivals {'on dbt-spark' if side == 'plain' else 'without rewriting'}"
-                pairs = [(one[side], one["bundled"]) for one in times]
-                measures.append(Measure(f"{kind}-{side}", what, "our adapter", targets[side], pairs))
-        return measures
+        for row, size, warm_up in (("stock-small", 0, 2), ("stock-large", count, 1)):
+            pairs = in_pairs(partial(run, "plain", size), partial(run, "bundled", size), rounds, warm_up)
+            yield Measure(row, f"{size or 1000:,} new arrivals on dbt-spark", "the bundled adapter", pairs)
 
 
 @cache
@@ -49,7 +41,6 @@ def _lake(home: Path, is_stock: bool) -> Lake:
 def _run(home: Path, side: str, size: int) -> float:
     """A first run over `size` arrivals. With size 0, the next run over 1,000."""
     lake = _lake(home, side == "plain")
-    os.environ["RESEQUENCER_REWRITE_SQL"] = str(side != "rewrite")
     if size:
         lake.drop(side)
         table = arrivals_table(lake, size, size // 100)

@@ -12,6 +12,12 @@ MESSAGE_TYPES = 1000
 """t0 to t999, the same for all messages of a sequence."""
 SECONDS_BETWEEN = 10.0
 """The time between two messages of one sequence. A single sequence sends as fast as all of them together."""
+COLUMNS = "position bigint, message_id string, sequence_id string, sequence_number bigint, arrived_at timestamp, message_type string, body string"
+# The number of distinct values of each property in `messages`.
+TYPES, REGIONS, PRODUCTS, CHANNELS, CUSTOMERS, AMOUNTS = 12, 12, 128, 10, 1600, 10_000
+SUBSCRIPTIONS = [{"name": f"s{number}", "match": [{"region": f"r{number}"}]} for number in range(10)]
+"""Each of the `messages` matches 0.8 of these on average."""
+BODY_SIZE = 192
 
 
 def generate(spark: SparkSession, table: str, sequences: int, messages_each: int, *, first: int = 1) -> None:
@@ -105,4 +111,23 @@ def acknowledge(
     ).write.mode("append").parquet(str(folder))
 
 
-COLUMNS = "position bigint, message_id string, sequence_id string, sequence_number bigint, arrived_at timestamp, message_type string, body string"
+def messages(first: int, count: int) -> str:
+    """A query of `count` messages, two per second, with 8 properties and `BODY_SIZE` characters each."""
+
+    def drawn(prefix: str, salt: int, values: int) -> str:
+        return f"concat('{prefix}', pmod(xxhash64(id, {salt}), {values}))"
+
+    return f"""
+        select
+            id as position,
+            concat('m', id) as message_id,
+            timestamp_micros(cast(1767225600e6 + id * 500000 as bigint)) as arrived_at,
+            {drawn("t", 1, TYPES)} as message_type,
+            map(
+                'customer', {drawn("c", 2, CUSTOMERS)}, 'region', {drawn("r", 3, REGIONS)}, 'product', {drawn("p", 4, PRODUCTS)},
+                'channel', {drawn("h", 5, CHANNELS)}, 'amount', {drawn("", 6, AMOUNTS)},
+                'site', if(pmod(xxhash64(id, 7), 10) < 7, 'main', 'other'), 'number', string(id + 1), 'note', sha2(string(id), 224)
+            ) as properties,
+            substr(array_join(transform(sequence(0, {BODY_SIZE} div 64), n -> sha2(concat(id, '-', n), 256)), ''), 1, {BODY_SIZE}) as body
+        from range({first}, {first + count})
+    """

@@ -6,10 +6,9 @@ from functools import partial
 from typing import Any
 from uuid import NAMESPACE_URL, UUID, uuid5
 
-from bench.arrivals import BAKE_TIME, generate
-from bench.lake import Lake, seconds
-from bench.measures import AS_OF, Measure, in_rounds
-from bench.messagebox import BOX, LEDGER, messages
+from bench.arrivals import BAKE_TIME, generate, messages
+from bench.lake import BOX, LEDGER, Lake, seconds
+from bench.measures import AS_OF, SEQUENCES, Measure, arrivals_table, fresh_run, in_pairs, in_rounds
 
 OPTIONS: dict[str, dict[str, Any]] = {
     "grow-span": {"span_to": "##sequence_number##"},
@@ -18,6 +17,14 @@ OPTIONS: dict[str, dict[str, Any]] = {
 }
 IN_LINE = "int_resequencer__in_line"
 ROWS = [*OPTIONS, "grow-convoy", "grow-actions", "grow-view"]
+
+
+def one_sequence(lake: Lake, count: int, rounds: int) -> Measure:
+    """grow-single: all arrivals in one sequence, compared with many sequences."""
+    sequences = min(SEQUENCES, count // 100)
+    one, many = arrivals_table(lake, count, 1), arrivals_table(lake, count, sequences)
+    pairs = in_pairs(fresh_run(lake, one), fresh_run(lake, many), rounds)
+    return Measure("grow-single", f"{count:,} arrivals in one sequence", f"the same in {sequences:,}", pairs)
 
 
 def growth(lake: Lake, row: str, count: int, rounds: int) -> Measure:
@@ -31,7 +38,7 @@ def growth(lake: Lake, row: str, count: int, rounds: int) -> Measure:
     }
     run = runs[row]
     what = "the processors' view after" if row == "grow-view" else "a run over one sequence of"
-    measure = Measure(row, f"{what} {count:,} messages", f"{count // 10:,} messages", 12)
+    measure = Measure(row, f"{what} {count:,} messages", f"{count // 10:,} messages")
     sides = {"short": partial(run, count // 10), "long": partial(run, count)}
     measure.pairs.extend((one["long"], one["short"]) for one in in_rounds(sides, rounds))
     return measure

@@ -14,6 +14,7 @@ from dbt.cli.main import dbtRunner
 from pyspark.sql import SparkSession
 
 ROOT = Path(__file__).resolve().parents[1]
+BOX, LEDGER = "resequencer__messagebox", "resequencer__ledger"
 
 
 class Lake:
@@ -86,29 +87,10 @@ class Lake:
         """Remove what runs left in a schema."""
         self.spark.sql(f"drop database if exists {schema} cascade")
 
-    def java_peak_gib(self) -> float:
-        """The peak resident memory of the driver's JVM so far."""
-        gateway = self.spark.sparkContext._gateway
-        status = Path(f"/proc/{gateway.proc.pid}/status").read_text()
-        line = next(line for line in status.splitlines() if line.startswith("VmHWM"))
-        return int(line.split()[1]) / 2**20
-
 
 def _run_results(target: Path) -> list[dict[str, Any]]:
     results: list[dict[str, Any]] = json.loads((target / "run_results.json").read_text())["results"]
     return results
-
-
-def models_made(target: Path) -> tuple[int, int]:
-    """Tables and views that the last run made, from its run_results.json; ephemeral and disabled models are not in it."""
-    results = _run_results(target)
-    nodes = json.loads((target / "manifest.json").read_text())["nodes"]
-    made = [
-        nodes[result["unique_id"]]["config"]["materialized"]
-        for result in results
-        if result["status"] == "success" and result["unique_id"].startswith("model.")
-    ]
-    return len(made) - made.count("resequencer_view"), made.count("resequencer_view")
 
 
 def seconds(work: Callable[[], object]) -> float:

@@ -76,7 +76,7 @@ def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
         raise SystemExit(f"The streaming job disagrees: {ours.exceptAll(theirs).take(3)}")
     for side, against, target in (("stream", "the streaming job", 0.4), ("sort", "the sort", 2.2)):
         yield Measure(
-            f"macro-{side}", f"{count:,} rows", against, target, [(one["macro"], one[side]) for one in times]
+            f"macro-{side}", f"{count:,} rows", against, [(one["macro"], one[side]) for one in times], target
         )
 
 
@@ -107,8 +107,8 @@ def growth(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
             f"macro-{side}",
             what,
             f"a table of {count:,} rows",
-            target,
             [(one[side], one["base"]) for one in times],
+            target,
         )
 
 
@@ -135,4 +135,6 @@ def whole_process(home: Path, rounds: int) -> Measure:
         "copy": partial(run, f"select * from {_TEN_ROWS}", False),
     }
     pairs = [(one["macro"], one["copy"]) for one in in_rounds(sides, rounds, warm_up=0)]
-    return Measure("macro-process", "a process over ten rows", "select * without the package", 1.15, pairs)
+    return Measure(
+        "macro-process", "a process over ten rows", "select * without the package", pairs, target=1.15
+    )

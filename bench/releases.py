@@ -1,4 +1,4 @@
-"""How long users wait, as a fraction of the time with another checkout. Both have run `make run setup`."""
+"""How long users wait, as a fraction of the time with another checkout."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from functools import partial
@@ -17,22 +18,21 @@ from typing import Any
 
 import yaml
 
-from bench.cold import FEW, landed
-from bench.commands import user_environment
 from bench.lake import ROOT, Lake, seconds
-from bench.measures import AS_OF, RULESETS, Measure, in_rounds
+from bench.measures import AS_OF, RULESETS, SEQUENCES, Measure, arrivals_table, in_rounds
 
 ROWS = {
-    "wait-manual": ("docs/getting-started.md in a terminal", 0.35),
-    "wait-ten": ("a first `dbt run` process over ten rows", 0.7),
-    "wait-idle": ("a `dbt run` process with nothing new", 0.6),
-    "wait-filters": ("a first `dbt run` process with the Service Bus decoder and eight filters", 0.35),
-    "wait-files": ("a `dbt run` process over many Parquet rows", 0.6),
-    "wait-small": ("a warm run over 1,000 new messages", 0.6),
-    "wait-large": ("a warm run over many rows of a table", 0.65),
-    "wait-routed": ("routing them to 10 subscriptions, without the views", 0.6),
-    "wait-acknowledged": ("a warm run over them, acknowledged", 0.4),
+    "wait-manual": "docs/getting-started.md in a terminal",
+    "wait-ten": "a first `dbt run` process over ten rows",
+    "wait-idle": "a `dbt run` process with nothing new",
+    "wait-filters": "a first `dbt run` process with the Service Bus decoder and eight filters",
+    "wait-files": "a `dbt run` process over many Parquet rows",
+    "wait-small": "a warm run over 1,000 new messages",
+    "wait-large": "a warm run over many rows of a table",
+    "wait-routed": "routing them to 10 subscriptions, without the views",
+    "wait-acknowledged": "a warm run over them, acknowledged",
 }
+FEW = 10
 _WARM_UPS = {"wait-small": 3, "wait-large": 1}
 _LATER = "event_id,order_id,version,received,status\n" + "".join(
     f"f{number},order-8,{number},2026-02-01 12:00:00,paid\n" for number in (2, 3)
@@ -51,14 +51,61 @@ def against_release(
         for row in rows:
             sides = {name: workloads[row] for name, workloads in checkouts.items()}
             pairs = [(one["own"], one["other"]) for one in in_rounds(sides, rounds, _WARM_UPS.get(row, 0))]
-            yield Measure(row, ROWS[row][0], "the same with --baseline", ROWS[row][1], pairs)
+            yield Measure(row, ROWS[row], "the same with --baseline", pairs)
+
+
+def first_run(folder: Path, rounds: int, baseline: Path) -> Measure:
+    """first-run: `make run` in a new clone, compared with a clone of another checkout."""
+
+    def run(checkout: Path) -> float:
+        subprocess.run(["git", "clone", "--quiet", checkout, folder], check=True)
+        taken = _timed(folder, "make", "run", f"PYTHON={Path(sys.executable).resolve()}")
+        shutil.rmtree(folder)
+        return taken
+
+    sides = {"own": partial(run, ROOT), "other": partial(run, baseline)}
+    pairs = [(one["own"], one["other"]) for one in in_rounds(sides, rounds, warm_up=0)]
+    return Measure("first-run", "the first `make run` in a new clone", "the same with --baseline", pairs)
+
+
+def _user_environment(folder: Path) -> dict[str, str]:
+    """A user's environment: no settings of this process, and empty package caches."""
+    of_bench = ("RESEQUENCER_", "PYSPARK_", "SPARK_", "PYTHON", "CI", "MAKE", "ARGS")
+    kept = {name: value for name, value in os.environ.items() if not name.startswith(of_bench)}
+    return kept | {"XDG_CACHE_HOME": str(folder / "target" / "cache")}
+
+
+def _timed(folder: Path, *command: str) -> float:
+    run = partial(
+        subprocess.run,
+        cwd=folder,
+        env=_user_environment(folder),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        check=True,
+    )
+    return seconds(lambda: run(command))
+
+
+def _landed(lake: Lake, count: int) -> Path:
+    """A folder of Parquet files with about `count` arrivals. Duplicates and losses change the number."""
+    folder = lake.home / f"landed_{count}"
+    if not folder.exists():
+        table = arrivals_table(lake, max(count, 1000), min(SEQUENCES, max(count, 1000) // 100))
+        fields = "message_id, sequence_id, sequence_number, arrived_at, message_type, body"
+        rows = lake.spark.sql(f"select {fields} from {table} order by position")
+        rows = rows.limit(count) if count == FEW else rows
+        rows.coalesce(4).write.parquet(str(folder))
+    return folder
 
 
 class _Checkout:
     def __init__(self, root: Path, lake: Lake, folder: Path, count: int, stack: ExitStack) -> None:
         self.root, self.lake, self.folder, self.count, self.stack = root, lake, folder, count, stack
+        # A checkout without an environment borrows this one's packages, but runs its own Python code.
+        path = f"{root}/.venv/bin:{ROOT}/.venv/bin:{os.environ['PATH']}"
+        self.environment = _user_environment(folder) | {"PATH": path, "PYTHONPATH": f"{root}/python"}
         # Unlike a first clone, these workloads have the user's caches.
-        self.environment = user_environment(folder) | {"PATH": f"{root}/.venv/bin:{os.environ['PATH']}"}
         del self.environment["XDG_CACHE_HOME"]
         self.worker: subprocess.Popen[str] | None = None
 
@@ -109,7 +156,10 @@ class _Checkout:
         return sum(taken)
 
     def _parquet(self, count: int) -> dict[str, Any]:
-        return {"landing": {"format": "parquet", "path": str(landed(self.lake, count))}, "rulesets": RULESETS}
+        return {
+            "landing": {"format": "parquet", "path": str(_landed(self.lake, count))},
+            "rulesets": RULESETS,
+        }
 
     def _filters(self) -> float:
         workload = yaml.safe_load((ROOT / "bench/filters.yml").read_text())
@@ -143,7 +193,7 @@ class _Checkout:
             subprocess.Popen(
                 ["python", "-P", "-m", "bench.warm", str(self.folder / "warm"), str(self.count)],
                 cwd=self.root,
-                env=self.environment | {"PYTHONPATH": str(ROOT)},
+                env=self.environment | {"PYTHONPATH": f"{self.root}/python:{ROOT}"},
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 text=True,

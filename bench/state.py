@@ -44,7 +44,9 @@ def of_ruleset(lake: Lake, keys: int, rounds: int) -> Measure:
 
     rows = "state.resequencer__released where batch_id"
     pairs = _against_merge(lake, model, "state.of_ruleset", rows, "sequence_id, message_id, body", rounds)
-    return Measure("state", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", 2.0, pairs)
+    return Measure(
+        "state", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", pairs, target=2
+    )
 
 
 def of_relation(lake: Lake, keys: int, rounds: int) -> Measure:
@@ -59,7 +61,7 @@ def of_relation(lake: Lake, keys: int, rounds: int) -> Measure:
         lake, model, "macro.of_relation", "default.events where sequence_number", "sequence_id, body", rounds
     )
     return Measure(
-        "state-relation", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", 2.0, pairs
+        "state-relation", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", pairs, target=2
     )
 
 

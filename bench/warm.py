@@ -1,6 +1,6 @@
 """Runs workloads on the warm Spark of any checkout, for releases.py.
 
-It starts in that checkout, with that checkout's Python. Each line of input names a workload, and each line
+It starts in that checkout, with that checkout's adapter. Each line of input names a workload, and each line
 of output gives its seconds without dbt's parse.
 """
 
@@ -11,10 +11,9 @@ from contextlib import redirect_stdout
 from pathlib import Path
 from typing import Any
 
-from bench.arrivals import generate
-from bench.lake import Lake
+from bench.arrivals import SUBSCRIPTIONS, generate, messages
+from bench.lake import BOX, Lake
 from bench.measures import AS_OF, RULESETS
-from bench.messagebox import BOX, by_region, messages
 
 # 10,000 sequences. 2% of the messages are late, and 0.05% are lost.
 _ARRIVALS = """
@@ -68,7 +67,7 @@ class Workloads:
     def routed(self) -> float:
         """Routing to 10 subscriptions."""
         return self._first_run(
-            "routed", messages(0, self._count), "--select", f"+{BOX}", subscriptions=by_region()
+            "routed", messages(0, self._count), "--select", f"+{BOX}", subscriptions=SUBSCRIPTIONS
         )
 
     def _first_run(self, name: str, query: str, *arguments: str, **settings: Any) -> float:

@@ -355,7 +355,6 @@ def test_processors_fight_over_sessions(tmp_path: Path) -> None:
 
 @pytest.mark.long(part="servers")
 def test_four_processors_on_a_thousand_sessions_of_which_one_is_killed(tmp_path: Path) -> None:
-    """What order costs them is row p of the benchmark."""
     with fight(tmp_path, 1_000, 3, seconds=90, pause=0.02, is_invented=True, sessions_each=100) as lake:
         assert_survives(lake, 3_000, kills=1, names="wxyz")
 

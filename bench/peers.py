@@ -1,4 +1,4 @@
-"""Compares runs with the job in streaming_job.py. Both must give every message the same verdict and time."""
+"""Compares runs with Spark's own sort, and with streaming_job.py, which must give the same verdicts and times."""
 
 from __future__ import annotations
 
@@ -8,18 +8,25 @@ from functools import partial
 from bench import streaming_job
 from bench.arrivals import BAKE_SECONDS, COLUMNS
 from bench.lake import Lake, seconds
-from bench.measures import RULESETS, Measure, arrivals_table
+from bench.measures import RULESETS, SEQUENCES, Measure, arrivals_table, fresh_run, in_pairs, plain_sort
 
 SMALL = 1000
 
 
+def against_sort(lake: Lake, count: int, rounds: int) -> Measure:
+    """sort: a first run, from the arrivals table to the outlets."""
+    arrivals = arrivals_table(lake, count, min(SEQUENCES, count // 100))
+    pairs = in_pairs(fresh_run(lake, arrivals), plain_sort(lake, arrivals), rounds)
+    return Measure("sort", f"a run over {count:,} messages", "the sort", pairs)
+
+
 def against_streaming(lake: Lake, count: int, rounds: int) -> list[Measure]:
     """stream-small: successive batches, with held messages between them. stream-large: one first batch."""
-    small = Measure("stream-small", f"a run over {SMALL:,} new messages", "the streaming job", None)
+    small = Measure("stream-small", f"a run over {SMALL:,} new messages", "the streaming job")
     arrivals = arrivals_table(lake, SMALL * (rounds + 3), 100)
     # The first two batches warm both sides up.
     small.pairs = [_batch(lake, "small", arrivals, SMALL * (turn + 1)) for turn in range(rounds + 2)][2:]
-    large = Measure("stream-large", f"a run over {count:,} messages", "the streaming job", None)
+    large = Measure("stream-large", f"a run over {count:,} messages", "the streaming job")
     arrivals = arrivals_table(lake, count, count // 100)
     large.pairs = [_batch(lake, f"large_{turn}", arrivals, count) for turn in range(rounds)]
     return [small, large]
