@@ -1,14 +1,32 @@
 {% macro text_lines(landing, files) -%}
-    {#- The lines of readable files: file_path, place (ascending along the file), value. A byte order mark is removed. -#}
-    {#- Spark lists the files again. Lines that Python has not surveyed may be unfinished. -#}
-    {%- set sizes = none if files | rejectattr('plan') | list else files | map(attribute='size') | unique | join(', ') -%}
-    {%- set grown = "raise_error(_metadata.file_path || ' has changed during the run. Nothing is loaded, and the next run reads it.')" -%}
+    {#-
+        The lines of readable files: file_path, place (ascending along the file), value. A byte order mark is removed.
+    -#}
+    {%- set is_surveyed = not files | rejectattr('plan') | list -%}
+    {%- set sizes = files | map(attribute='size') | unique | join(', ') if is_surveyed else none -%}
+    {%- set byte_order_mark = '\ufeff' -%}
     {#- Spark would start a task, and write a file, for every 32 small files. -#}
     {%- set tasks = 16 + files | length // 2000 + files | map(attribute='size') | map('int') | sum // 2 ** 26 %}
-    select{{ ' /*+ coalesce(' ~ tasks ~ ') */' if files | length > 1000 }}
+
+    select{% if files | length > 1000 %} /*+ coalesce({{ tasks }}) */{% endif %}
         _metadata.file_path as file_path,
-        {{ 'if(_metadata.file_size in (' ~ sizes ~ '), ' ~ place_in_file() ~ ', ' ~ grown ~ ')' if sizes else place_in_file() }} as place,
-        {{ 'value' if landing.format == 'text' else "case when startswith(value, '\ufeff') then substr(value, 2) else value end as value" }}
+        {%- if sizes %}
+        {#- Spark lists the files again. Lines that Python has not surveyed may be unfinished. #}
+        if(
+            _metadata.file_size in ({{ sizes }}),
+            {{ place_in_file() }},
+            raise_error(
+                _metadata.file_path || ' has changed during the run. Nothing is loaded, and the next run reads it.'
+            )
+        ) as place,
+        {%- else %}
+        {{ place_in_file() }} as place,
+        {%- endif %}
+        {%- if landing.format == 'text' %}
+        value
+        {%- else %}
+        case when startswith(value, '{{ byte_order_mark }}') then substr(value, 2) else value end as value
+        {%- endif %}
     from {{ landing_relation('text', landing, files) }}
     where _metadata.file_path in ({{ file_paths(files) }})
 {%- endmacro %}
@@ -24,85 +42,123 @@
 {% macro landing_relation(format, landing, files=none) -%}
     {#- The landing place as a relation, read with `_landing_reader`. -#}
     {%- set reader = _landing_reader(format, landing, files) -%}
-    {%- do return(format ~ '.`' ~ reader.path.replace('`', '``') ~ '`' ~ (' with (' ~ reader.options ~ ')' if reader.options)) -%}
+    {{ format }}.`{{ reader.path.replace('`', '``') }}`
+    {%- if reader.options %} with ({{ reader.options }}){% endif %}
 {%- endmacro %}
 
 {% macro _landing_reader(format, landing, files=none) -%}
     {#-
-        The {path, options} with which Spark's file source `format` reads the landing place. With `files`, it reads those files and any that
-        a glob cannot exclude, so also filter by _metadata.file_path. A file that is marked as broken (flag_corrupt_files) is read up to the
-        fault. Any other broken file is an error.
+        The {path, options} with which Spark's file source `format` reads the landing place. With `files`, it reads
+        those files and any that a glob cannot exclude, so also filter by _metadata.file_path. A file that is marked as
+        broken (flag_corrupt_files) is read up to the fault. Any other broken file is an error.
     -#}
-    {%- set file_options = ['pathglobfilter', 'modifiedbefore', 'modifiedafter', 'ignoremissingfiles', 'ignorecorruptfiles'] -%}
-    {%- set text_options = ['linesep', 'encoding', 'wholetext'] -%}
-    {%- set is_broken = (files or []) | selectattr('is_readable', 'defined') | rejectattr('is_readable') | list | length > 0 -%}
-    {%- set options = ["ignoreCorruptFiles 'true'"] if is_broken else [] -%}
-    {%- do options.append("`parquet.page.verify-checksum.enabled` 'true'") if format == 'parquet' -%}
-    {#- Keep the columns that only some Parquet files have. -#}
-    {%- if format == 'parquet' and 'mergeschema' not in (landing.options | map('lower') | list) -%}
-        {%- do options.append("mergeSchema 'true'") -%}
-    {%- endif -%}
-    {%- for option in landing.options if option | lower not in ['recursivefilelookup', 'basepath'] -%}
-        {%- if format == landing.format or option | lower in file_options or (format == 'text' and option | lower in text_options) -%}
-            {%- do options.append(option ~ ' ' ~ option_literal(landing, option, landing.options[option])) -%}
-        {%- endif -%}
-    {%- endfor -%}
+    {%- set options = _file_source_options(format, landing, files) -%}
+    {%- set path = _path_of_files(format, files) if files else landing.path -%}
+
     {#-
-        Naming a few new files spares Spark the listing of all old ones; naming many costs a task each. Where Spark takes columns
-        from the files, many are named too if the place holds files that are not to be read.
+        For a folder, Spark would infer partitions and then skip the files next to them. landing_listing decides which
+        files are read.
     -#}
-    {%- set path = files[0].place.path if files else landing.path -%}
-    {%- set paths = (files or []) | map(attribute='glob') | list -%}
-    {%- set is_worth_naming = files and (files | length <= 100 or (files[0].place.has_others and format != 'text')) -%}
-    {#- A path with a colon can be named only where nothing in it is escaped, which would make it a glob. -#}
-    {%- if is_worth_naming and (files[0].place.may_glob or (files | length == 1 and not (files[0].has_colon and '\\' in paths[0]))) -%}
-        {%- set folder = namespace(path=paths[0].rsplit('/', 1)[0] ~ '/', is_common=false) -%}
-        {%- for depth in range(paths[0].count('/')) if not folder.is_common -%}
-            {%- set outside = [] -%}
-            {%- for other in paths if not other.startswith(folder.path) -%}{%- do outside.append(other) -%}{%- endfor -%}
-            {%- if outside -%}
-                {%- set folder.path = folder.path.rstrip('/').rsplit('/', 1)[0] ~ '/' -%}
-            {%- else -%}
-                {%- set folder.is_common = true -%}
-            {%- endif -%}
-        {%- endfor -%}
-        {%- set names = [] -%}
-        {%- for other in paths -%}{%- do names.append(other[folder.path | length:]) -%}{%- endfor -%}
-        {#- Hadoop expands braces that hold a slash in a step of their own, which removes one level of backslashes. -#}
-        {%- set choices = names | join(',') -%}
-        {%- set choices = modules.re.sub('(?s)\\\\.', '\\\\\\\\\\g<0>', choices) if '/' in choices else choices -%}
-        {%- if folder.is_common -%}
-            {%- set path = folder.path ~ ('{' ~ choices ~ '}' if names | length > 1 else names[0]) -%}
-        {%- endif -%}
-    {%- endif -%}
-    {#- For a folder, Spark would infer partitions and then skip the files next to them. landing_listing decides which files are read. -#}
     {%- if not files or path == files[0].place.path -%}
         {%- do options.append("recursiveFileLookup 'true'") -%}
     {%- endif -%}
     {%- do return({'path': path, 'options': options | join(', ')}) -%}
 {%- endmacro %}
 
+{% macro _file_source_options(format, landing, files) -%}
+    {#- A list of SQL options for `format`. If it is not the landing's format, only some of the user's apply. -#}
+    {%- set broken = (files or []) | selectattr('is_readable', 'defined') | rejectattr('is_readable') | list -%}
+    {%- set options = ["ignoreCorruptFiles 'true'"] if broken else [] -%}
+    {%- do options.append("`parquet.page.verify-checksum.enabled` 'true'") if format == 'parquet' -%}
+    {#- Keep the columns that only some Parquet files have. -#}
+    {%- if format == 'parquet' and 'mergeschema' not in (landing.options | map('lower') | list) -%}
+        {%- do options.append("mergeSchema 'true'") -%}
+    {%- endif -%}
+
+    {%- set shared = ['pathglobfilter', 'modifiedbefore', 'modifiedafter', 'ignoremissingfiles', 'ignorecorruptfiles']
+        + (['linesep', 'encoding', 'wholetext'] if format == 'text' else []) -%}
+    {%- for option in landing.options if option | lower not in ['recursivefilelookup', 'basepath'] -%}
+        {%- if format == landing.format or option | lower in shared -%}
+            {%- do options.append(option ~ ' ' ~ option_literal(landing, option, landing.options[option])) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- do return(options) -%}
+{%- endmacro %}
+
+{% macro _path_of_files(format, files) -%}
+    {#-
+        A glob that names the files, or else the path of their whole place.
+
+        Naming a few new files spares Spark the listing of all old ones; naming many costs a task each. Where Spark
+        takes columns from the files, many are named too if the place holds files that are not to be read.
+    -#}
+    {%- set place = files[0].place -%}
+    {%- set paths = files | map(attribute='glob') | list -%}
+    {%- set is_worth_naming = files | length <= 100 or (place.has_others and format != 'text') -%}
+    {#- A path with a colon can be named only where nothing in it is escaped, which would make it a glob. -#}
+    {%- set can_name = place.may_glob or (files | length == 1 and not (files[0].has_colon and '\\' in paths[0])) -%}
+    {%- if not (is_worth_naming and can_name) -%}
+        {%- do return(place.path) -%}
+    {%- endif -%}
+
+    {#- The deepest folder that contains all files. -#}
+    {%- set folder = namespace(path=paths[0].rsplit('/', 1)[0] ~ '/', is_common=false) -%}
+    {%- for depth in range(paths[0].count('/')) if not folder.is_common -%}
+        {%- set outside = [] -%}
+        {%- for path in paths if not path.startswith(folder.path) -%}{%- do outside.append(path) -%}{%- endfor -%}
+        {%- if outside -%}
+            {%- set folder.path = folder.path.rstrip('/').rsplit('/', 1)[0] ~ '/' -%}
+        {%- else -%}
+            {%- set folder.is_common = true -%}
+        {%- endif -%}
+    {%- endfor -%}
+
+    {%- if not folder.is_common -%}
+        {%- do return(place.path) -%}
+    {%- endif -%}
+
+    {%- set names = [] -%}
+    {%- for path in paths -%}{%- do names.append(path[folder.path | length:]) -%}{%- endfor -%}
+    {#- Hadoop expands braces that hold a slash in a step of their own, which removes one level of backslashes. -#}
+    {%- set choices = names | join(',') -%}
+    {%- set choices = modules.re.sub('(?s)\\\\.', '\\\\\\\\\\g<0>', choices) if '/' in choices else choices -%}
+    {%- do return(folder.path ~ ('{' ~ choices ~ '}' if names | length > 1 else names[0])) -%}
+{%- endmacro %}
+
 {% macro create_landing_view(format, landing, files) -%}
     {#-
-        Creates a temporary view of the files: {name, columns}, or none if Spark cannot infer their columns. Spark infers them once for all
-        queries of the view.
+        Creates a temporary view of the files: {name, columns}, or none if Spark cannot infer their columns. Spark
+        infers them once for all queries of the view.
     -#}
     {#- Arrivals and inputs are loaded concurrently in one session. -#}
     {%- set name = 'view_of_' ~ landing.setting ~ '_' ~ format -%}
     {%- set reader = _landing_reader(format, landing, files) -%}
-    {%- set statement = 'create or replace temporary view ' ~ name ~ ' using ' ~ format
-        ~ ' options (path ' ~ sql_text(reader.path) ~ (', ' ~ reader.options if reader.options) ~ ')' -%}
+    {%- set statement -%}
+        create or replace temporary view {{ name }}
+        {%- if files[0].reader == 'python' %}
+        as select record.* from {{ files[0].view }}
+        {%- else %}
+        using {{ format }}
+        options (path {{ sql_text(reader.path) }}{{ ', ' ~ reader.options if reader.options }})
+        {%- endif -%}
+    {%- endset -%}
+
     {%- if files[0].reader == 'python' -%}
-        {%- set created = run_query(
-            'create or replace temporary view ' ~ name ~ ' as select record.* from ' ~ files[0].view
-        ) is not none -%}
-    {#- A script cannot catch errors in Parquet footers, because they have no SQLSTATE. EXPLAIN reads only the footers. -#}
+        {%- set created = run_query(statement) is not none -%}
     {%- elif format in ['parquet', 'avro'] -%}
-        {%- set created = query_error('select * from ' ~ landing_relation(format, landing, files)) is none -%}
+        {#-
+            A script cannot catch errors in Parquet footers, because they have no SQLSTATE. EXPLAIN reads only the
+            footers.
+        -#}
+        {%- set query -%}
+            select * from {{ landing_relation(format, landing, files) }}
+        {%- endset -%}
+        {%- set created = query_error(query) is none -%}
         {%- do run_query(statement) if created -%}
     {%- else -%}
         {%- set created = query_or_none(statement) is not none -%}
     {%- endif -%}
+
     {%- set columns = run_query('describe ' ~ name).rows if created else [] -%}
     {#- A column with that name would hide the file of each row. -#}
     {%- for column in columns if column[0] | lower == '_metadata' -%}{%- do return(none) -%}{%- endfor -%}
