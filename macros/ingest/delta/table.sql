@@ -1,8 +1,12 @@
 {% macro delta_relation(landing) -%}
     {#- The Delta table of a landing place, as Spark names it. Delta needs an absolute path. -#}
-    {%- if landing.relation is not none -%}{%- do return(landing.relation) -%}{%- endif -%}
+    {%- if landing.relation is not none -%}
+        {%- do return(landing.relation) -%}
+    {%- endif -%}
+
     {%- set is_absolute = modules.re.match('/|[\\w+.-]+:/', landing.path) -%}
-    {%- do return('delta.' ~ quoted_name(landing.path if is_absolute else qualified_folder(landing, landing.path).path)) -%}
+    {%- set path = landing.path if is_absolute else qualified_folder(landing, landing.path).path -%}
+    {%- do return('delta.' ~ quoted_name(path)) -%}
 {%- endmacro %}
 
 {% macro reads_change_feed(landing) -%}
@@ -16,9 +20,13 @@
 {%- endmacro %}
 
 {% macro with_delta_bytes(landing, known, is_first) -%}
-    {#- The known fields, {name: type}, and the table's columns in use that hold bytes. A rebuilt model may have cast them to text. -#}
+    {#-
+        The known fields, {name: type}, and the table's columns in use that hold bytes.
+        A rebuilt model may have cast them to text.
+    -#}
     {%- set fields = dict(known, **{bytes_as_text_mark(): 'boolean'}) if is_first else known.copy() -%}
     {%- set used = mapped_field_names() + canonical_columns() -%}
+
     {%- for column, type in delta_fields(landing).items() -%}
         {%- for name in used if name | lower == column | lower and (type == 'binary' or known.get(name) == 'binary') -%}
             {%- do fields.update({name: type}) -%}
@@ -28,20 +36,28 @@
 {%- endmacro %}
 
 {% macro check_delta_table(landing) -%}
-    {#- Stops the run unless the landing place is a view or a Delta table, with a change data feed if that is to be read. -#}
+    {#-
+        Stops the run unless the landing place is a view or a Delta table, with a change data feed if that is to be
+        read.
+    -#}
     {%- set relation = delta_relation(landing) -%}
     {%- set problem = query_error('select 1 from ' ~ relation) -%}
+
     {%- if problem is none and is_delta_view(landing) -%}
         {%- do setting_error(
-            landing.setting, 'names a view, which cannot be combined with resequencer__retain, readChangeFeed or startingVersion',
+            landing.setting,
+            'names a view, which cannot be combined with resequencer__retain, readChangeFeed or startingVersion',
             'materialize it as a Delta table, or use resequencer__arrivals_relation with a cursor'
         ) if not stores_all_rows(landing) -%}
     {%- elif problem is not none or table_version(relation) is none -%}
         {%- do setting_error(
-            landing.setting, 'names ' ~ relation ~ ', which is not a Delta table' ~ (': ' ~ without_plan(problem) if problem),
-            'name a Delta table or its folder. Give a model file_format: delta. For another table, use resequencer__arrivals_relation'
+            landing.setting,
+            'names ' ~ relation ~ ', which is not a Delta table' ~ (': ' ~ without_plan(problem) if problem),
+            'name a Delta table or its folder. Give a model file_format: delta.'
+            ' For another table, use resequencer__arrivals_relation'
         ) -%}
-    {%- elif reads_change_feed(landing) and table_properties(relation).get('delta.enableChangeDataFeed') | lower != 'true' -%}
+    {%- elif reads_change_feed(landing)
+        and table_properties(relation).get('delta.enableChangeDataFeed') | lower != 'true' -%}
         {%- do setting_error(
             landing.setting ~ '.options.readChangeFeed', 'is true, but the table has no change data feed',
             'run alter table ' ~ relation ~ ' set tblproperties (delta.enableChangeDataFeed = true)'
@@ -62,7 +78,10 @@
 {%- endmacro %}
 
 {% macro allow_old_delta_versions(is_allowed) -%}
-    {#- Delta refuses a version that is older than VACUUM's retention, even if all its files exist. A missing file still fails the query. -#}
+    {#-
+        Delta refuses a version that is older than VACUUM's retention, even if all its files exist.
+        A missing file still fails the query.
+    -#}
     {%- set name = 'spark.databricks.delta.vacuum.enforceTimeTravelWithinDeletedFileRetentionDuration' -%}
     {%- if execute and settings().landing.format == 'delta' -%}
         {%- do override_spark_conf({name: 'false'}) if is_allowed else restore_spark_conf([name]) -%}
@@ -71,11 +90,14 @@
 
 {% macro query_delta_history(table, query) -%}
     {#-
-        The rows of a query over a table's earlier versions. If Spark cannot find them, it gives none and notes why in `table.problem`.
+        The rows of a query over a table's earlier versions.
+        If Spark cannot find them, it gives none and notes why in `table.problem`.
         Any other error while reading stops the run with Spark's message.
     -#}
     {%- set rows = query_or_none(query) -%}
-    {%- if rows is not none -%}{%- do return(rows) -%}{%- endif -%}
+    {%- if rows is not none -%}
+        {%- do return(rows) -%}
+    {%- endif -%}
 
     {%- set problem = query_error(query) -%}
     {%- if problem is none -%}
@@ -86,8 +108,11 @@
             end
         {%- endset -%}
         {%- set answer = run_query(script) -%}
-        {%- if 'is_file_missing' not in answer.column_names -%}{%- do return(answer.rows) -%}{%- endif -%}
+        {%- if 'is_file_missing' not in answer.column_names -%}
+            {%- do return(answer.rows) -%}
+        {%- endif -%}
     {%- endif -%}
+
     {%- do table.update(problem=without_plan(problem)) if problem -%}
     {%- do return(none) -%}
 {%- endmacro %}
