@@ -3,8 +3,8 @@
         Kafka records as a relation with two more columns, which are null if the value names no schema:
           schema_id  a number or a GUID, as text
           payload    the bytes after the id. In Protobuf, they begin with the place of the message's type
-        A schema registry's frame is a zero byte and an id of four bytes. A header can hold the frame instead, and then takes precedence.
-        There it can also be the byte 1 and a GUID.
+        A schema registry's frame is a zero byte and an id of four bytes.
+        A header can hold the frame instead, and then takes precedence. There it can also be the byte 1 and a GUID.
     -#}
     (
         select
@@ -21,7 +21,8 @@
                 coalesce(
                     {%- if reads_headers %}
                     concat(try_element_at(filter(
-                        headers, _header -> _header.key = '__value_schema_id' and hex(_header.value) rlike '^(00.{8}|01.{32})'
+                        headers,
+                        _header -> _header.key = '__value_schema_id' and hex(_header.value) rlike '^(00.{8}|01.{32})'
                     ), -1).value, value),
                     {%- endif %}
                     if({{ has_registry_frame() }}, value, null)
@@ -37,20 +38,47 @@
 {%- endmacro %}
 
 {% macro check_registry_frames(landing, ranges, lacks_fields) -%}
-    {#- Reports framed values that no setting decodes. That is an error if the settings need their fields (`lacks_fields`). -#}
-    {%- set value, framed = landing.value or {}, ranges | sum('framed') -%}
-    {%- set are_all = framed == ranges | sum('value_count') -%}
-    {%- if framed and not (value.registry or value.schemas or value.format == 'json' or 'value_base64' in settings().columns | string)
-        and value.framed is not false and (are_all or not value) -%}
-        {%- set problem = 'has ' ~ framed ~ " new values that begin with a schema registry's frame: a zero byte and a schema id" -%}
-        {%- set remedy = 'to decode them, set ' ~ landing.setting ~ '.value to {registry: {url: …}} or {format: json}, or see '
-            ~ manual_page('kafka') if not value
-            else 'replace value.schema with schemas: {ID: FILE} or registry. If the values have no frame, set value.framed: false' -%}
-        {%- set needs_number = not has_subscriptions() and 'sequence_number' not in settings().columns
-            and settings().rulesets | map(attribute='key') | map('first') | unique | list == ['##sequence_number##'] -%}
-        {%- if value or lacks_fields or (are_all and needs_number) -%}
+    {#-
+        Reports framed values that no setting decodes.
+        That is an error if the settings need their fields (`lacks_fields`).
+    -#}
+    {%- set value, framed_count = landing.value or {}, ranges | sum('framed') -%}
+    {%- set are_all = framed_count == ranges | sum('value_count') -%}
+
+    {%- if framed_count and not _expects_frame_bytes(value) and (are_all or not value) -%}
+        {%- set problem = 'has ' ~ framed_count
+            ~ " new values that begin with a schema registry's frame: a zero byte and a schema id" -%}
+        {%- if value -%}
+            {%- set remedy = 'replace value.schema with schemas: {ID: FILE} or registry.'
+                ' If the values have no frame, set value.framed: false' -%}
+        {%- else -%}
+            {%- set remedy = 'to decode them, set ' ~ landing.setting
+                ~ '.value to {registry: {url: …}} or {format: json}, or see ' ~ manual_page('kafka') -%}
+        {%- endif -%}
+
+        {%- if value or lacks_fields or (are_all and _needs_sequence_number_field()) -%}
             {%- do setting_error(landing.setting, problem, remedy) -%}
         {%- endif -%}
         {%- do exceptions.warn(landing.setting ~ ' ' ~ problem ~ '. Fix: ' ~ remedy ~ '.') -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _expects_frame_bytes(value) -%}
+    {#- Whether a setting decodes framed values, or declares that their first bytes are no frame. -#}
+    {%- do return(
+        value.registry
+        or value.schemas
+        or value.format == 'json'
+        or 'value_base64' in settings().columns | string
+        or value.framed is false
+    ) -%}
+{%- endmacro %}
+
+{% macro _needs_sequence_number_field() -%}
+    {#- Whether every ruleset orders by a sequence_number that only a field of the value can supply. -#}
+    {%- do return(
+        not has_subscriptions()
+        and 'sequence_number' not in settings().columns
+        and settings().rulesets | map(attribute='key') | map('first') | unique | list == ['##sequence_number##']
+    ) -%}
 {%- endmacro %}

@@ -1,21 +1,41 @@
 {% macro new_kafka_ranges(arrivals, landing) -%}
     {#-
-        The partitions that are new or have moved on since the manifest in `arrivals` (none on the first run), in order of path and in the
-        form of new_landing_files: [{number, path, size, modified_us, is_readable, topic, partition, first, next, has_records,
-        before_us}]. first and next are the first offset and the one after the last. before_us is the modified_us of the partition's last
-        manifest row.
+        The partitions that are new or have moved on since the manifest in `arrivals` (none on the first run), in order
+        of path and in the form of new_landing_files: [{number, path, size, modified_us, is_readable, topic, partition,
+        first, next, has_records, before_us}]. first and next are the first offset and the one after the last.
+        before_us is the modified_us of the partition's last manifest row.
     -#}
     {%- if not execute -%}
         {%- do return([]) -%}
     {%- endif -%}
-    {%- set options, manifest, partitions = kafka_options(landing), _kafka_manifest(arrivals), kafka_partitions(landing) -%}
-    {%- do check_kafka_topics(landing, partitions, manifest) -%}
 
-    {#- start: an offset, -2 for the earliest one, or none for startingTimestamp. -#}
+    {%- set options = kafka_options(landing) -%}
+    {%- set manifest = _kafka_manifest(arrivals) -%}
+    {%- set partitions = kafka_partitions(landing) -%}
+    {%- do check_kafka_topics(landing, partitions, manifest) -%}
+    {%- do _set_start_offsets(landing, options, partitions, manifest) -%}
+
+    {%- if partitions and 'high' in partitions[0] -%}
+        {%- set ranges = _kafka_ranges_by_offsets(landing, partitions) -%}
+    {%- else -%}
+        {%- set ranges = _kafka_ranges_by_records(landing, partitions) -%}
+    {%- endif -%}
+
+    {#- The first ingest needs a record, because the decoder is checked against its fields. -#}
+    {%- if not manifest and not ranges | selectattr('contents') | list -%}
+        {%- do return([]) -%}
+    {%- endif -%}
+    {%- do return(_kafka_ranges_as_files(ranges, manifest)) -%}
+{%- endmacro %}
+
+{% macro _set_start_offsets(landing, options, partitions, manifest) -%}
+    {#- Gives each partition its `start`: an offset, -2 for the earliest one, or none for startingTimestamp. -#}
     {%- set given = fromjson(options.get('startingoffsets', '{}'), {}) or {} -%}
+
     {%- for one in partitions -%}
         {%- set next = manifest.get(one.path, {}).get('next') -%}
-        {%- set beginning = none if 'startingtimestamp' in options else given.get(one.topic, {}).get(one.partition, -2) -%}
+        {%- set beginning = none if 'startingtimestamp' in options
+            else given.get(one.topic, {}).get(one.partition, -2) -%}
         {%- if next is none and beginning not in [none, -2] and (beginning is not integer or beginning < 0) -%}
             {%- do setting_error(
                 landing.setting ~ '.options.startingOffsets',
@@ -25,36 +45,45 @@
         {%- endif -%}
         {%- do one.update(start=beginning if next is none else next) -%}
     {%- endfor -%}
-    {%- set found = _kafka_ranges_by_offsets(landing, partitions) if partitions and 'high' in partitions[0]
-        else _kafka_ranges_by_records(landing, partitions) -%}
+{%- endmacro %}
 
-    {#- The first ingest needs a record, because the decoder is checked against its fields. -#}
-    {%- if not manifest and not found | selectattr('contents') | list -%}
-        {%- do return([]) -%}
-    {%- endif -%}
-    {%- set ranges, follows_offsets = [], has_mode('counts_arrivals') -%}
-    {%- for range in found if range.path not in manifest or range.next not in [none, manifest[range.path].next] -%}
+{% macro _kafka_ranges_as_files(ranges, manifest) -%}
+    {#- The ranges of the partitions that are new or have advanced, in the form of new_landing_files. -#}
+    {%- set files, follows_offsets = [], has_mode('counts_arrivals') -%}
+
+    {%- for range in ranges if range.path not in manifest or range.next not in [none, manifest[range.path].next] -%}
         {%- set before_us, contents = manifest.get(range.path, {}).get('modified_us'), range.contents -%}
         {%- set modified_us = contents.newest_us if contents else before_us -%}
         {%- if contents and follows_offsets -%}
             {#- The arrival time of the last record (kafka_records). -#}
             {%- set modified_us = [[modified_us, before_us or modified_us] | max, contents.now_us] | min -%}
         {%- endif -%}
-        {%- do ranges.append({
-            'number': ranges | length, 'path': range.path, 'size': contents.size if contents else 0, 'modified_us': modified_us | tojson,
-            'is_readable': true, 'topic': range.topic, 'partition': range.partition, 'first': range.first, 'next': range.next,
-            'has_records': contents is not none, 'before_us': before_us | tojson,
-            'value_count': contents.value_count if contents else 0, 'framed': contents.framed if contents else 0,
+
+        {%- do files.append({
+            'number': files | length,
+            'path': range.path,
+            'size': contents.size if contents else 0,
+            'modified_us': modified_us | tojson,
+            'is_readable': true,
+            'topic': range.topic,
+            'partition': range.partition,
+            'first': range.first,
+            'next': range.next,
+            'has_records': contents is not none,
+            'before_us': before_us | tojson,
+            'value_count': contents.value_count if contents else 0,
+            'framed': contents.framed if contents else 0,
         }) -%}
     {%- endfor -%}
-    {%- do return(ranges) -%}
+    {%- do return(files) -%}
 {%- endmacro %}
 
 {% macro _kafka_ranges_by_offsets(landing, partitions) -%}
     {#-
-        The unread range of each partition, from the offsets that Kafka reported: the partitions with first, next and contents
-        (_kafka_range_statistics). A range ends at the partition's end, so it includes transaction markers and aborted records, and their
-        deletion is no loss later. first and next are none while a partition has no record since startingTimestamp.
+        The unread range of each partition, from the offsets that Kafka reported: the partitions with first, next and
+        contents (_kafka_range_statistics).
+        A range ends at the partition's end, so it includes transaction markers and aborted records, and their deletion
+        is no loss later. first and next are none while a partition has no record since startingTimestamp.
     -#}
     {%- set ranges = [] -%}
     {%- for one in partitions -%}
@@ -64,9 +93,10 @@
         {%- elif start > one.high -%}
             {%- do setting_error(
                 landing.setting,
-                'cannot be read: in ' ~ one.path ~ ' the next offset to read, ' ~ start ~ ', is greater than the resolved end offset, '
-                ~ one.high,
-                'if the topic was deleted and created again, give it another name or begin a new lake; otherwise correct startingOffsets'
+                'cannot be read: in ' ~ one.path ~ ' the next offset to read, ' ~ start
+                ~ ', is greater than the resolved end offset, ' ~ one.high,
+                'if the topic was deleted and created again, give it another name or begin a new lake;'
+                ' otherwise correct startingOffsets'
             ) -%}
         {%- else -%}
             {#- Records that were read with read_uncommitted may be beyond the last stable offset. -#}
@@ -75,28 +105,39 @@
         {%- endif -%}
     {%- endfor -%}
     {%- do _check_deleted_offsets(landing, partitions) -%}
+
     {%- set unread = [] -%}
-    {%- for range in ranges if range.first != range.next -%}{%- do unread.append(range) -%}{%- endfor -%}
+    {%- for range in ranges if range.first != range.next -%}
+        {%- do unread.append(range) -%}
+    {%- endfor -%}
+
     {%- set contents = _kafka_range_statistics(landing, unread) -%}
-    {%- for range in ranges -%}{%- do range.update(contents=contents.get(range.path)) -%}{%- endfor -%}
+    {%- for range in ranges -%}
+        {%- do range.update(contents=contents.get(range.path)) -%}
+    {%- endfor -%}
     {%- do return(ranges) -%}
 {%- endmacro %}
 
 {% macro _kafka_ranges_by_records(landing, partitions) -%}
     {#-
-        As _kafka_ranges_by_offsets, for targets that cannot ask Kafka: a range reaches from the first record that Spark finds to the end of
-        the partition. first and next are none if the partition has not moved.
+        As _kafka_ranges_by_offsets, for targets that cannot ask Kafka: a range reaches from the first record that Spark
+        finds to the end of the partition. first and next are none if the partition has not moved.
     -#}
     {#- The ends come first, so that the queries below see every record before them. -#}
     {%- set ends = _kafka_offsets_at(landing, partitions, '-1') -%}
     {%- set begins = _kafka_offsets_at(landing, partitions, '-2') if ends else {} -%}
-    {%- set by_offset, by_time, ranges = [], [], [] -%}
+
+    {%- set by_offset, by_time = [], [] -%}
     {%- for one in partitions -%}
         {%- set first = none if one.start is none else begins.get(one.path, one.start) -%}
         {%- do (by_time if first is none else by_offset).append(dict(one, begin=first, first=first, next=-1)) -%}
     {%- endfor -%}
     {%- do _check_deleted_offsets(landing, by_offset) -%}
-    {%- set contents = dict(_kafka_range_statistics(landing, by_offset), **_kafka_range_statistics(landing, by_time)) -%}
+
+    {%- set contents = _kafka_range_statistics(landing, by_offset) -%}
+    {%- do contents.update(_kafka_range_statistics(landing, by_time)) -%}
+
+    {%- set ranges = [] -%}
     {%- for one in partitions -%}
         {%- set found = contents.get(one.path) -%}
         {%- set end = ends.get(one.path) if found or one.start is not none else none -%}
@@ -108,40 +149,59 @@
 
 {% macro _kafka_offsets_at(landing, partitions, timestamp) -%}
     {#-
-        The end offsets (timestamp -1) or the earliest offsets (-2) that lie above their partition's start: {path: offset}.
-        SQL has no statement for this. But Spark asks Kafka for a timestamp's offsets, and names the first partition whose range then runs
-        backwards. On a Spark that does not, the result is empty, and each range ends with its last record.
+        The end offsets (timestamp -1) or the earliest offsets (-2) that lie above their partition's start: {path:
+        offset}. SQL has no statement for this.
+        But Spark asks Kafka for a timestamp's offsets, and names the first partition whose range then runs backwards.
+        On a Spark that does not, the result is empty, and each range ends with its last record.
     -#}
+    {%- set pattern = 'resolved start offset ([0-9]+) .*? for topic (\\S+) partition ([0-9]+)' -%}
     {%- set offsets = {} -%}
+
     {%- for _ in partitions -%}
         {%- set ranges = [] -%}
         {%- for one in partitions if one.path not in offsets -%}
             {%- do ranges.append(dict(one, first=none, next=[one.start or 0, 0] | max)) -%}
         {%- endfor -%}
-        {%- set problem = query_error(
-            'select offset from ' ~ create_kafka_range_view(landing, ranges, {'startingTimestamp': timestamp})
-        ) -%}
-        {%- set named = modules.re.search('resolved start offset ([0-9]+) .*? for topic (\\S+) partition ([0-9]+)', problem or '') -%}
-        {%- do return(offsets) if not named -%}
-        {%- do offsets.update({named[2] ~ '-' ~ named[3]: named[1] | int}) -%}
+
+        {%- set query -%}
+            select offset from {{ create_kafka_range_view(landing, ranges, {'startingTimestamp': timestamp}) }}
+        {%- endset -%}
+        {%- set match = modules.re.search(pattern, query_error(query) or '') -%}
+        {%- do return(offsets) if not match -%}
+
+        {%- set offset, topic, partition = match.groups() -%}
+        {%- do offsets.update({topic ~ '-' ~ partition: offset | int}) -%}
     {%- endfor -%}
     {%- do return(offsets) -%}
 {%- endmacro %}
 
 {% macro _kafka_range_statistics(landing, ranges, options={}) -%}
     {#-
-        The contents of ranges (create_kafka_range_view), for the partitions that have records there: {path: {first, last, size, newest_us,
-        now_us, value_count, framed}}. first and last are offsets, size is the bytes of keys and values, newest_us is the newest timestamp, and now_us is the
-        time of this query.
+        The contents of ranges (create_kafka_range_view), for the partitions that have records there: {path: {first,
+        last, size, newest_us, now_us, value_count, framed}}.
+        first and last are offsets, size is the bytes of keys and values, newest_us is the newest timestamp, and now_us
+        is the time of this query.
     -#}
+    {%- if not ranges -%}
+        {%- do return({}) -%}
+    {%- endif -%}
+
+    {%- set query -%}
+        select
+            concat(topic, '-', partition) as path,
+            min(offset) as first,
+            max(offset) as last,
+            sum(coalesce(octet_length(key), 0) + coalesce(octet_length(value), 0)) as size,
+            unix_micros(max(timestamp)) as newest_us,
+            unix_micros(current_timestamp()) as now_us,
+            count(value) as value_count,
+            count_if({{ has_registry_frame() }}) as framed
+        from {{ create_kafka_range_view(landing, ranges, options) }}
+        group by topic, partition
+    {%- endset -%}
+
     {%- set contents = {} -%}
-    {%- set rows = run_query(
-        "select concat(topic, '-', partition) as path, min(offset) as first, max(offset) as last,"
-        ~ ' sum(coalesce(octet_length(key), 0) + coalesce(octet_length(value), 0)) as size, unix_micros(max(timestamp)) as newest_us,'
-        ~ ' unix_micros(current_timestamp()) as now_us, count(value) as value_count, count_if(' ~ has_registry_frame() ~ ') as framed from '
-        ~ create_kafka_range_view(landing, ranges, options) ~ ' group by topic, partition'
-    ).rows if ranges else [] -%}
-    {%- for row in rows -%}
+    {%- for row in run_query(query).rows -%}
         {%- do contents.update({row.path: dict(zip(row.keys()[1:], row.values()[1:] | map('int')))}) -%}
     {%- endfor -%}
     {%- do return(contents) -%}
@@ -151,15 +211,18 @@
     {#- Stops the run, or warns, if a partition begins above the offset where reading was to continue. -#}
     {%- set gone = [] -%}
     {%- for one in partitions if one.start is not none and 0 <= one.start < one.begin -%}
-        {%- do gone.append('in ' ~ one.path ~ ' the offsets ' ~ one.start ~ ' to ' ~ (one.begin - 1) ~ ' are missing') -%}
+        {%- set last = one.begin - 1 -%}
+        {%- do gone.append('in ' ~ one.path ~ ' the offsets ' ~ one.start ~ ' to ' ~ last ~ ' are missing') -%}
     {%- endfor -%}
+
     {%- if gone and kafka_options(landing).get('failondataloss', '') | lower == 'false' -%}
         {%- do exceptions.warn(landing.setting ~ ': ' ~ gone | join('; ') ~ '. The run continues without them,'
             ' because failOnDataLoss is false.') -%}
     {%- elif gone -%}
         {%- do setting_error(
             landing.setting,
-            'cannot be read: ' ~ gone | join('; ') ~ '. Some data may have been lost: Kafka deleted them before a run read them',
+            'cannot be read: ' ~ gone | join('; ')
+            ~ '. Some data may have been lost: Kafka deleted them before a run read them',
             'run once with the option failOnDataLoss: false to continue without them'
         ) -%}
     {%- endif -%}
@@ -167,23 +230,34 @@
 
 {% macro _kafka_manifest(arrivals) -%}
     {#-
-        The state of each partition in the manifest of `arrivals` (none on the first run): {path: {topic, partition, next, modified_us}}.
-        next is the offset where reading continues. It is none for a partition that a run has seen but not begun.
+        The state of each partition in the manifest of `arrivals` (none on the first run): {path: {topic, partition,
+        next, modified_us}}. next is the offset where reading continues.
+        It is none for a partition that a run has seen but not begun.
     -#}
-    {%- set manifest = {} -%}
-    {%- if arrivals is not none -%}
-        {%- set found = run_query(
-            'select file_path, max(place) as next, max_by(unix_micros(file_modified_at), intake) as modified_us from ' ~ arrivals
-            ~ " where kind = 'file' and file_path rlike '^[A-Za-z0-9._-]+-[0-9]+$' group by file_path"
-        ) -%}
-        {%- for row in found.rows -%}
-            {%- set topic, partition = row.file_path.rsplit('-', 1) -%}
-            {%- do manifest.update({row.file_path: {
-                'topic': topic, 'partition': partition, 'next': none if row.next is none else row.next | int,
-                'modified_us': none if row.modified_us is none else row.modified_us | int,
-            }}) -%}
-        {%- endfor -%}
+    {%- if arrivals is none -%}
+        {%- do return({}) -%}
     {%- endif -%}
+
+    {%- set query -%}
+        select
+            file_path,
+            max(place) as next,
+            max_by(unix_micros(file_modified_at), intake) as modified_us
+        from {{ arrivals }}
+        where kind = 'file' and file_path rlike '^[A-Za-z0-9._-]+-[0-9]+$'
+        group by file_path
+    {%- endset -%}
+
+    {%- set manifest = {} -%}
+    {%- for row in run_query(query).rows -%}
+        {%- set topic, partition = row.file_path.rsplit('-', 1) -%}
+        {%- do manifest.update({row.file_path: {
+            'topic': topic,
+            'partition': partition,
+            'next': none if row.next is none else row.next | int,
+            'modified_us': none if row.modified_us is none else row.modified_us | int,
+        }}) -%}
+    {%- endfor -%}
     {%- do return(manifest) -%}
 {%- endmacro %}
 

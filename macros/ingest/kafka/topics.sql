@@ -1,16 +1,19 @@
 {% macro kafka_partitions(landing) -%}
     {#-
-        The partitions of a landing that exist now, in order of path: [{path, topic, partition}]. path is topic-partition, as Kafka writes
-        it. Where the adapter can ask Kafka, each also has begin, end, high and since (kafka.py).
+        The partitions of a landing that exist now, in order of path: [{path, topic, partition}].
+        path is topic-partition, as Kafka writes it.
+        Where the adapter can ask Kafka, each also has begin, end, high and since (kafka.py).
     -#}
     {%- set named = _kafka_named_topics(landing) -%}
     {%- set topics = none if named is none else named | list -%}
-    {%- set found = adapter.kafka_partitions(landing.setting, kafka_options(landing), topics) if adapter.type() == 'sparksession'
-        else none -%}
+    {%- set found = adapter.kafka_partitions(landing.setting, kafka_options(landing), topics)
+        if adapter.type() == 'sparksession' else none -%}
+
     {%- set partitions = [] -%}
     {%- for one in (_kafka_partitions_by_sql(landing, topics) if found is none else found) -%}
         {%- if named is none or named[one.topic] is none or one.partition in named[one.topic] -%}
-            {%- do partitions.append(dict(one, path=one.topic ~ '-' ~ one.partition, partition=one.partition | string)) -%}
+            {%- set path = one.topic ~ '-' ~ one.partition -%}
+            {%- do partitions.append(dict(one, path=path, partition=one.partition | string)) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- do return(partitions | sort(attribute='path', case_sensitive=true)) -%}
@@ -18,22 +21,26 @@
 
 {% macro _kafka_partitions_by_sql(landing, topics) -%}
     {#-
-        The partitions of `topics` (none: of subscribePattern) for targets that cannot ask Kafka: [{topic, partition}]. SQL has no statement
-        for this, but Spark lists them when it refuses offsets of a topic that cannot exist. Topics are asked for by a pattern, because a
-        deleted one would be an error if it were named.
+        The partitions of `topics` (none: of subscribePattern) for targets that cannot ask Kafka: [{topic, partition}].
+        SQL has no statement for this, but Spark lists them when it refuses offsets of a topic that cannot exist.
+        Topics are asked for by a pattern, because a deleted one would be an error if it were named.
     -#}
     {%- set options = {'startingOffsets': {'?': {'0': 0}}} -%}
     {%- if topics is not none -%}
         {%- set escaped = [] -%}
-        {%- for topic in topics -%}{%- do escaped.append(modules.re.escape(topic)) -%}{%- endfor -%}
+        {%- for topic in topics -%}
+            {%- do escaped.append(modules.re.escape(topic)) -%}
+        {%- endfor -%}
         {%- do options.update(subscribePattern='^(?:' ~ escaped | join('|') ~ ')$') -%}
     {%- endif -%}
-    {%- set problem = query_error('select offset from ' ~ create_kafka_view(landing, options)) or 'Spark did not list the partitions' -%}
+
+    {%- set problem = _kafka_view_error(landing, options) or 'Spark did not list the partitions' -%}
     {#- Scala prints Set(…) up to four elements, and HashSet(…) above. -#}
     {%- set assigned = modules.re.search('Assigned: \\w*\\(([^)]*)\\)', problem) -%}
     {%- if assigned is none -%}
         {%- do setting_error(landing.setting, 'cannot be read: ' ~ problem, 'check the brokers and the Kafka options') -%}
     {%- endif -%}
+
     {%- set partitions = [] -%}
     {%- for name in assigned.group(1).split(', ') if name -%}
         {%- set topic, partition = name.rsplit('-', 1) -%}
@@ -42,13 +49,28 @@
     {%- do return(partitions) -%}
 {%- endmacro %}
 
+{% macro _kafka_view_error(landing, options={}) -%}
+    {#- Spark's error for reading the landing with these options, or none. -#}
+    {%- set query -%}
+        select offset from {{ create_kafka_view(landing, options) }}
+    {%- endset -%}
+    {%- do return(query_error(query)) -%}
+{%- endmacro %}
+
 {% macro _kafka_named_topics(landing) -%}
-    {#- The topics that `subscribe` or `assign` names: {topic: partition numbers, or none for all}. With subscribePattern: none. -#}
+    {#-
+        The topics that `subscribe` or `assign` names: {topic: partition numbers, or none for all}.
+        With subscribePattern: none.
+    -#}
     {%- set options, named = kafka_options(landing), {} -%}
     {%- if 'subscribepattern' in options -%}
         {%- do return(none) -%}
     {%- endif -%}
-    {%- for topic in options.get('subscribe', '').split(',') | map('trim') if topic -%}{%- do named.update({topic: none}) -%}{%- endfor -%}
+
+    {%- for topic in options.get('subscribe', '').split(',') | map('trim') if topic -%}
+        {%- do named.update({topic: none}) -%}
+    {%- endfor -%}
+
     {%- set assigned = fromjson(options.get('assign', '{}')) -%}
     {%- for topic, numbers in (assigned if assigned is mapping else {'': none}).items() -%}
         {%- if numbers is string or numbers is not sequence or numbers | reject('integer') | list -%}
@@ -65,26 +87,18 @@
 
 {% macro check_kafka_topics(landing, partitions, manifest) -%}
     {#-
-        Compares the topics that exist (kafka_partitions) with those that are named and those that earlier runs saw (_kafka_manifest).
-        Before anything has been read, a missing topic is a wrong setting. Later it has been deleted, and the others are still read.
+        Compares the topics that exist (kafka_partitions) with those that are named and those that earlier runs saw
+        (_kafka_manifest). Before anything has been read, a missing topic is a wrong setting.
+        Later it has been deleted, and the others are still read.
     -#}
     {%- set named = _kafka_named_topics(landing) -%}
     {%- set topics = partitions | map(attribute='topic') | unique(case_sensitive=true) | sort -%}
     {%- set before = manifest.values() | map(attribute='topic') | list -%}
     {%- set missing = (before + (named or {}) | list) | reject('in', topics) | unique(case_sensitive=true) | sort -%}
     {%- set matched = 'subscribePattern matches ' ~ (topics | join(', ') or 'no topic') -%}
-    {%- if not manifest -%}
-        {%- if missing -%}
-            {%- do setting_error(
-                landing.setting, 'cannot be read: Kafka has no topic ' ~ missing | join(', '), 'create the topic, or correct its name'
-            ) -%}
-        {%- endif -%}
-        {#- Spark checks the options that say where to begin. -#}
-        {%- set problem = query_error('select offset from ' ~ create_kafka_view(landing)) -%}
-        {%- do setting_error(
-            landing.setting, 'cannot be read: ' ~ problem, 'check the brokers and the Kafka options'
-        ) if problem is not none -%}
-    {%- endif -%}
+
+    {%- do _check_first_kafka_read(landing, missing) if not manifest -%}
+
     {%- for topic in missing -%}
         {%- do exceptions.warn(
             landing.setting ~ ': the topic ' ~ topic ~ ' no longer exists'
@@ -92,8 +106,25 @@
             ~ '. The records that were read from it are kept.' ~ (' ' ~ matched ~ '.' if named is none else '')
         ) -%}
     {%- endfor -%}
+
     {%- set added = topics | reject('in', before) | list -%}
     {%- if named is none and (added or not manifest) -%}
         {%- do log('resequencer, ' ~ matched ~ (' (new: ' ~ added | join(', ') ~ ')' if manifest else ''), info=true) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _check_first_kafka_read(landing, missing_topics) -%}
+    {%- if missing_topics -%}
+        {%- do setting_error(
+            landing.setting,
+            'cannot be read: Kafka has no topic ' ~ missing_topics | join(', '),
+            'create the topic, or correct its name'
+        ) -%}
+    {%- endif -%}
+
+    {#- Spark checks the options that say where to begin. -#}
+    {%- set problem = _kafka_view_error(landing) -%}
+    {%- if problem is not none -%}
+        {%- do setting_error(landing.setting, 'cannot be read: ' ~ problem, 'check the brokers and the Kafka options') -%}
     {%- endif -%}
 {%- endmacro %}

@@ -6,9 +6,19 @@
     -#}
     {%- set view = create_kafka_range_view(landing, ranges) -%}
     {%- if landing.value is none -%}
-        {%- do return('(select *, try_validate_utf8(cast(value as string)) as text, cast(null as string) as fault from ' ~ view ~ ')') -%}
+        {%- do return(_kafka_values_as_text(view)) -%}
     {%- endif -%}
     {%- do return(cached('kafka_values', _checked_values, [landing, ranges, view])) -%}
+{%- endmacro %}
+
+{% macro _kafka_values_as_text(view) -%}
+    (
+        select
+            *,
+            try_validate_utf8(cast(value as string)) as text,
+            cast(null as string) as fault
+        from {{ view }}
+    )
 {%- endmacro %}
 
 {% macro _checked_values(landing, ranges, view) -%}
@@ -30,8 +40,11 @@
                 {%- for decoder in decoders %}
                 when {{ decoder.applies }} then {{ sql_text('the value cannot be decoded as ' ~ decoder.name) }}
                 {%- endfor %}
-                when schema_id is not null
-                    then concat('the value has the schema id ', schema_id, ', whose schema is in neither value.registry nor value.schemas')
+                when schema_id is not null then concat(
+                    'the value has the schema id ',
+                    schema_id,
+                    ', whose schema is in neither value.registry nor value.schemas'
+                )
                 else 'the value lacks the frame of a schema registry. Fix: set resequencer__landing.value.schema for such values'
             end, ' (partition ', topic, '-', partition, ', offset ', offset, ')') as fault
         from (
@@ -49,7 +62,10 @@
 {%- endmacro %}
 
 {% macro _check_undecodable_values(landing, ranges, decoded) -%}
-    {#- Stops the run if most new values of a topic fail. That points to a wrong schema, and the failures would be final. -#}
+    {#-
+        Stops the run if most new values of a topic fail.
+        That points to a wrong schema, and the failures would be final.
+    -#}
     {%- set least = 20 -%}
     {%- if landing.value.accept_undecodable or ranges | sum('value_count') < least -%}
         {%- do return(none) -%}
@@ -71,16 +87,20 @@
         having failed >= {{ least }} and failed * 2 > total
         order by topic
     {%- endset -%}
+
     {%- set problems = [] -%}
     {%- for topic, failed, total, example in run_query(query).rows -%}
-        {%- do problems.append(failed ~ ' of the ' ~ total ~ ' new values of the topic ' ~ topic ~ '. For example, ' ~ example) -%}
+        {%- do problems.append(
+            failed ~ ' of the ' ~ total ~ ' new values of the topic ' ~ topic ~ '. For example, ' ~ example
+        ) -%}
     {%- endfor -%}
 
     {%- if problems -%}
         {%- do setting_error(
             landing.setting ~ '.value',
             'cannot decode ' ~ problems | join('. It cannot decode ') ~ '. No offset has advanced',
-            'correct the schema or the registry. To accept these values as failures, run once with value.accept_undecodable: true'
+            'correct the schema or the registry.'
+            ' To accept these values as failures, run once with value.accept_undecodable: true'
         ) -%}
     {%- endif -%}
 {%- endmacro %}
