@@ -1,82 +1,145 @@
 {% macro new_table_ranges(arrivals, landing, ingest) -%}
     {#-
-        The partitions of a table with rows that are not in `arrivals` (none on the first run), in the form of new_landing_files and in
-        order of path: [{number, path, size, modified_us, is_readable, ingest, count, next, …}], with their bounds (_table_bounds). newest
-        is the highest cursor. next is the same, but none if count is 0. size is unknown. modified_us is SQL for the run's clock, or for the
-        real time with as_of: newest, whose clock is not known yet. The query only counts rows by cursor and partition.
+        The partitions of a table with rows that are not in `arrivals` (none on the first run), in the form of
+        new_landing_files and in order of path: [{number, path, size, modified_us, is_readable, ingest, count, next,
+        …}], with their bounds (_table_bounds). newest is the highest cursor. next is the same, but none if count is 0.
+        size is unknown.
+        modified_us is SQL for the run's clock, or for the real time with as_of: newest, whose clock is not known yet.
+        The query only counts rows by cursor and partition.
     -#}
     {%- if not execute or is_never_built(landing.relation) -%}
         {%- do return([]) -%}
     {%- endif -%}
     {%- do warn_of_rows_without_cursor(landing.relation, landing.cursor, table_fields(landing.relation)) -%}
+
     {%- set bounds = _table_bounds(arrivals, landing) -%}
-    {%- set counted = 'select file_path, cursor, count(*) as counted from ' ~ table_rows(landing, bounds, with_others=true)
-        ~ ' group by file_path, cursor' -%}
-    {%- if bounds -%}
-        {%- set counted = counted ~ ' union all select file_path, cursor, -count(*) from ' ~ known_table_rows(arrivals, bounds)
-            ~ ' group by file_path, cursor' -%}
-    {%- endif -%}
-    {%- set found = run_query(
-        "select concat('=', file_path) as path, cast(sum(new_count) as string) as new_count, cast(max(cursor) as string) as newest,"
-        ~ ' cast(count_if(is_below) as string) as below_count from (select rows_.file_path, rows_.cursor, sum(rows_.counted) as'
-        ' new_count, any_value(bounds.known >= rows_.cursor) as is_below'
-        ~ ' from (' ~ counted ~ ') as rows_ left join ' ~ table_bounds_relation(bounds) ~ ' as bounds on rows_.file_path = bounds.file_path'
-        ~ ' where bounds.lowest is null or rows_.cursor >= bounds.lowest'
-        ~ ' group by rows_.file_path, rows_.cursor having sum(rows_.counted) > 0) group by file_path'
-    ).rows -%}
-    {%- set ranges, news, seen = [], {}, namespace(below=false) -%}
-    {%- for row in found -%}
-        {%- do news.update({row.path[1:]: {'count': row.new_count | int, 'newest': row.newest | int}}) -%}
-        {%- set seen.below = seen.below or row.below_count | int > 0 -%}
+    {%- set counts = run_query(_new_table_row_counts(arrivals, landing, bounds)).rows -%}
+    {%- set additions = {} -%}
+    {%- for row in counts -%}
+        {%- do additions.update({row.path[1:]: {'count': row.new_count | int, 'newest': row.newest | int}}) -%}
     {%- endfor -%}
+
     {#- A --full-refresh records that no row is missed any more, even if nothing is new. -#}
-    {%- if is_full_refresh() and bounds and not news and run_query(
-        'select 1 from ' ~ arrivals ~ ' as held where ' ~ is_still_missed(arrivals, 'held') ~ ' limit 1'
-    ).rows -%}
-        {%- do news.update({bounds[0].path: {'count': 0, 'newest': none}}) -%}
+    {%- if is_full_refresh() and bounds and not additions and _has_missed_table_rows(arrivals) -%}
+        {%- do additions.update({bounds[0].path: {'count': 0, 'newest': none}}) -%}
     {%- endif -%}
-    {%- set known = {} -%}
-    {%- for bound in bounds -%}{%- do known.update({bound.path: bound}) -%}{%- endfor -%}
-    {%- set clock = as_utc_timestamp(sql_text(settings().as_of)) if settings().as_of not in ['now', 'newest'] else 'current_timestamp()' -%}
-    {%- for path, new in news.items() -%}
-        {%- do ranges.append(dict({'known': none, 'again_from': none, 'lowest': none, 'intakes': []}, **known.get(path, {}))) -%}
-        {%- do ranges[-1].update({
-            'path': path, 'size': 'null', 'modified_us': 'unix_micros(' ~ clock | trim ~ ')', 'is_readable': true, 'ingest': ingest,
-            'count': new['count'],
-            'newest': [new.newest, ranges[-1].known] | reject('none') | max,
-        }) -%}
-        {#- An ingest without rows of a partition must not count as one whose rows may have been removed (_table_bounds). -#}
-        {%- do ranges[-1].update({'next': ranges[-1].newest if new['count'] else none}) -%}
-    {%- endfor -%}
-    {%- set ranges = ranges | sort(attribute='path', case_sensitive=true) -%}
-    {%- for range in ranges -%}{%- do range.update({'number': loop.index0}) -%}{%- endfor -%}
+
+    {%- set ranges = _table_ranges_as_files(additions, bounds, ingest) -%}
     {%- if ranges -%}
-        {%- do log_progress('{:,} rows of {:,} partitions to load'.format(ranges | map(attribute='count') | sum, ranges | length)) -%}
+        {%- set row_count = ranges | map(attribute='count') | sum -%}
+        {%- do log_progress('{:,} rows of {:,} partitions to load'.format(row_count, ranges | length)) -%}
     {%- endif -%}
-    {%- if seen.below -%}{%- do _warn_of_missed_rows(landing, arrivals, ranges) -%}{%- endif -%}
+
+    {%- set has_late_rows = counts | map(attribute='below_count') | map('int') | sum > 0 -%}
+    {%- do _warn_of_missed_rows(landing, arrivals, ranges) if has_late_rows -%}
+    {%- do return(ranges) -%}
+{%- endmacro %}
+
+{% macro _new_table_row_counts(arrivals, landing, bounds) -%}
+    {#-
+        A query of the partitions that have more rows at some cursor than `arrivals` has.
+        below_count counts such cursors at or below the highest one that was read.
+        The prefix of path keeps a partition that looks like a number a string.
+    -#}
+    select
+        concat('=', file_path) as path,
+        cast(sum(new_count) as string) as new_count,
+        cast(max(cursor) as string) as newest,
+        cast(count_if(is_below) as string) as below_count
+    from (
+        select
+            rows_.file_path,
+            rows_.cursor,
+            sum(rows_.counted) as new_count,
+            any_value(bounds.known >= rows_.cursor) as is_below
+        from (
+            select file_path, cursor, count(*) as counted
+            from {{ table_rows(landing, bounds, with_others=true) }}
+            group by file_path, cursor
+            {%- if bounds %}
+            union all
+            select file_path, cursor, -count(*)
+            from {{ known_table_rows(arrivals, bounds) }}
+            group by file_path, cursor
+            {%- endif %}
+        ) as rows_
+        left join {{ table_bounds_relation(bounds) }} as bounds on rows_.file_path = bounds.file_path
+        where bounds.lowest is null or rows_.cursor >= bounds.lowest
+        group by rows_.file_path, rows_.cursor
+        having sum(rows_.counted) > 0
+    )
+    group by file_path
+{%- endmacro %}
+
+{% macro _has_missed_table_rows(arrivals) -%}
+    {%- set query -%}
+        select 1 from {{ arrivals }} as held where {{ is_still_missed(arrivals, 'held') }} limit 1
+    {%- endset -%}
+    {%- do return(run_query(query).rows | length > 0) -%}
+{%- endmacro %}
+
+{% macro _table_ranges_as_files(additions, bounds, ingest) -%}
+    {#- The partitions in `additions`, {path: {count, newest}}, with their bounds in the form of new_landing_files. -#}
+    {%- set bounds_by_path = dict(zip(bounds | map(attribute='path'), bounds)) -%}
+    {%- set as_of = settings().as_of -%}
+    {%- set clock = 'current_timestamp()' if as_of in ['now', 'newest'] else as_utc_timestamp(sql_text(as_of)) -%}
+    {%- set clock_us -%} unix_micros({{ clock | trim }}) {%- endset -%}
+
+    {%- set ranges = [] -%}
+    {%- for path, addition in additions | dictsort(case_sensitive=true) -%}
+        {%- set bound = {'known': none, 'again_from': none, 'lowest': none, 'intakes': []} -%}
+        {%- do bound.update(bounds_by_path.get(path, {})) -%}
+        {%- set newest = [addition.newest, bound.known] | reject('none') | max -%}
+        {#- An ingest without rows must not count as one whose rows may have been removed (_skip_removed_rows). -#}
+        {%- set next = newest if addition['count'] else none -%}
+
+        {%- do ranges.append(dict(
+            bound,
+            path=path,
+            size='null',
+            modified_us=clock_us,
+            is_readable=true,
+            ingest=ingest,
+            count=addition['count'],
+            newest=newest,
+            next=next,
+            number=loop.index0
+        )) -%}
+    {%- endfor -%}
     {%- do return(ranges) -%}
 {%- endmacro %}
 
 {% macro _table_bounds(arrivals, landing) -%}
     {#-
-        The partitions of a table in the manifest of `arrivals` (none on the first run), in order of path: [{path, known, again_from,
-        lowest, intakes}]. known is the highest cursor that was read. Late rows are loaded from again_from on, and counted as missed from
-        `lowest` on. intakes are the positions of the loaded rows in that range. With --full-refresh there are no bounds, because the whole
-        table is checked.
+        The partitions of a table in the manifest of `arrivals` (none on the first run), in order of path: [{path,
+        known, again_from, lowest, intakes}]. known is the highest cursor that was read.
+        Late rows are loaded from again_from on, and counted as missed from `lowest` on.
+        intakes are the positions of the loaded rows in that range.
+        With --full-refresh there are no bounds, because the whole table is checked.
     -#}
-    {%- set bounds = {} -%}
     {%- if arrivals is none -%}
         {%- do return([]) -%}
     {%- endif -%}
+
     {%- set span = lookback_distance() -%}
     {#- The prefix keeps a partition that looks like a number a string. -#}
-    {%- set read = run_query(
-        "select concat('=', file_path) as path, cast(known as string) as known, cast(place as string) as place, cast(intake as string) as"
-        " intake from ("
-        ~ 'select *, max(place) over (partition by file_path) as known from ' ~ arrivals ~ " where kind = 'file')"
-        ~ ' where place >= cast(known as decimal(38, 0)) - ' ~ 10 * span ~ ' order by path, intake'
-    ).rows -%}
-    {%- for row in read -%}
+    {%- set query -%}
+        select
+            concat('=', file_path) as path,
+            cast(known as string) as known,
+            cast(place as string) as place,
+            cast(intake as string) as intake
+        from (
+            select *, max(place) over (partition by file_path) as known
+            from {{ arrivals }}
+            where kind = 'file'
+        )
+        where place >= cast(known as decimal(38, 0)) - {{ 10 * span }}
+        order by path, intake
+    {%- endset -%}
+
+    {%- set bounds = {} -%}
+    {%- for row in run_query(query).rows -%}
         {%- set path, known = row.path[1:], row.known | int -%}
         {%- if path not in bounds -%}
             {%- do bounds.update({path: {
@@ -87,91 +150,135 @@
         {%- endif -%}
         {%- do bounds[path].intakes.append({'intake': row.intake | int, 'place': row.place | int}) -%}
     {%- endfor -%}
-    {#- Rows that resequencer__retain has removed are not checked again. -#}
-    {%- if read and not is_full_refresh() -%}
-        {%- set there = run_query(
-            'select distinct cast(intake as string) from ' ~ arrivals ~ " where kind in ('record', 'missed') and "
-            ~ intake_filter(bounds.values())
-        ).columns[0].values() | map('int') | list -%}
-        {%- for bound in bounds.values() -%}
-            {%- for one in bound.intakes if one.intake not in there -%}
-                {%- do bound.update({'lowest': [bound.lowest, one.place + 1] | max}) -%}
-            {%- endfor -%}
-            {%- do bound.update({'again_from': [bound.again_from, bound.lowest] | max}) -%}
-        {%- endfor -%}
-    {%- endif -%}
+
+    {%- do _skip_removed_rows(arrivals, bounds.values()) if bounds and not is_full_refresh() -%}
     {%- do return(bounds.values() | list) -%}
 {%- endmacro %}
 
-{% macro table_bounds_relation(bounds) -%}
-    {#- The bounds of a table's partitions (_table_bounds) as a relation: file_path, known, again_from, lowest, newest. -#}
-    {%- set rows = [] -%}
+{% macro _skip_removed_rows(arrivals, bounds) -%}
+    {#- Raises the bounds above the rows that resequencer__retain has removed, so that they are not checked again. -#}
+    {%- set query -%}
+        select distinct cast(intake as string)
+        from {{ arrivals }}
+        where kind in ('record', 'missed') and {{ intake_filter(bounds) }}
+    {%- endset -%}
+    {%- set stored_intakes = run_query(query).columns[0].values() | map('int') | list -%}
+
     {%- for bound in bounds -%}
-        {%- set numbers = [] -%}
-        {%- for name in ['known', 'again_from', 'lowest', 'newest'] -%}
-            {%- do numbers.append('cast(' ~ (bound[name] if bound.get(name) is not none else 'null') ~ ' as bigint)') -%}
+        {%- for one in bound.intakes if one.intake not in stored_intakes -%}
+            {%- do bound.update(lowest=[bound.lowest, one.place + 1] | max) -%}
         {%- endfor -%}
-        {%- do rows.append('(' ~ sql_text(bound.path) ~ ', ' ~ numbers | join(', ') ~ ')') -%}
+        {%- do bound.update(again_from=[bound.again_from, bound.lowest] | max) -%}
     {%- endfor -%}
-    {%- if not rows -%}{%- do rows.append('(null, null, null, null, null)') -%}{%- endif -%}
-    (select * from values {{ rows | join(', ') }} as bounds (file_path, known, again_from, lowest, newest))
+{%- endmacro %}
+
+{% macro table_bounds_relation(bounds) -%}
+    {#-
+        The bounds of a table's partitions (_table_bounds) as a relation: file_path, known, again_from, lowest, newest.
+    -#}
+    (
+        select *
+        from values
+            {%- for bound in bounds %}
+            ({{ sql_text(bound.path) }}
+                {%- for name in ['known', 'again_from', 'lowest', 'newest'] -%}
+                , cast({{ 'null' if bound.get(name) is none else bound[name] }} as bigint)
+                {%- endfor -%}
+            ){{ ',' if not loop.last }}
+            {%- else %}
+            (null, null, null, null, null)
+            {%- endfor %}
+            as bounds (file_path, known, again_from, lowest, newest)
+    )
 {%- endmacro %}
 
 {% macro intake_filter(bounds) -%}
-    {#- A condition on intake that selects the arrivals with which a table's partitions are compared (_table_bounds). -#}
+    {#-
+        A condition on intake that selects the arrivals with which a table's partitions are compared (_table_bounds).
+    -#}
     {%- set intakes = [] -%}
-    {%- for bound in bounds -%}{%- do intakes.extend(bound.intakes | map(attribute='intake') | map('string')) -%}{%- endfor -%}
+    {%- for bound in bounds -%}
+        {%- do intakes.extend(bound.intakes | map(attribute='intake')) -%}
+    {%- endfor -%}
+
     {%- if intakes | length > 1000 -%}
-        {%- do return('intake >= ' ~ intakes | map('int') | min) -%}
+        intake >= {{ intakes | min }}
+    {%- else -%}
+        intake in ({{ intakes | join(', ') or 'null' }})
     {%- endif -%}
-    {%- do return('intake in (' ~ (intakes or ['null']) | join(', ') ~ ')') -%}
 {%- endmacro %}
 
 {% macro _warn_of_missed_rows(landing, arrivals, ranges) -%}
     {#-
-        Warns about table rows that appeared too far below their partition's highest cursor, or that cannot be identified as new. It warns
-        once, when they are recorded.
+        Warns about table rows that appeared too far below their partition's highest cursor, or that cannot be
+        identified as new. It warns once, when they are recorded.
     -#}
-    {%- set missed = run_query(
-        'select cast(sum(new_count) as string), ' ~ cursor_text('min(cursor)') ~ ', ' ~ cursor_text('max(cursor)')
-        ~ ' from ' ~ late_table_rows(landing, arrivals, ranges) ~ " where kind = 'missed'"
-    ).rows[0] -%}
-    {%- if missed[0] is not none -%}
-        {%- do log_missed_rows(missed[0], landing.relation, landing.cursor, missed[1], missed[2], is_unclear=is_full_refresh()) -%}
+    {%- set query -%}
+        select
+            cast(sum(new_count) as string),
+            {{ cursor_text('min(cursor)') }},
+            {{ cursor_text('max(cursor)') }}
+        from {{ late_table_rows(landing, arrivals, ranges) }}
+        where kind = 'missed'
+    {%- endset -%}
+    {%- set count, first, last = run_query(query).rows[0] -%}
+
+    {%- if count is not none -%}
+        {%- do log_missed_rows(count, landing.relation, landing.cursor, first, last, is_unclear=is_full_refresh()) -%}
     {%- endif -%}
 {%- endmacro %}
 
 {% macro check_partitioned_table(landing) -%}
-    {#- Checks that a table with a cursor per partition (resequencer__arrivals_cursor_by) is readable and has the configured columns. -#}
+    {#-
+        Checks that a table with a cursor per partition (resequencer__arrivals_cursor_by) is readable and has the
+        configured columns.
+    -#}
     {%- set problem = query_error('select 1 from ' ~ landing.relation) -%}
     {%- if problem is not none -%}
-        {%- do setting_error('resequencer__arrivals_relation', 'cannot be read: ' ~ problem, 'use an existing table or view') -%}
+        {%- do setting_error(
+            'resequencer__arrivals_relation', 'cannot be read: ' ~ problem, 'use an existing table or view'
+        ) -%}
     {%- endif -%}
+
     {%- set fields = table_fields(landing.relation) -%}
+    {%- do _check_partitioned_table_names(landing, fields) -%}
+    {%- do _check_partitioned_table_types(landing, fields) -%}
+    {%- do check_columns(record_fields()) -%}
+    {%- do check_lookback() -%}
+{%- endmacro %}
+
+{% macro _check_partitioned_table_names(landing, fields) -%}
     {%- for name in [landing.cursor] + landing.by if name not in fields -%}
         {%- set nearest = nearest_name(name, fields) -%}
         {%- do setting_error(
             'resequencer__arrivals_cursor' ~ ('' if loop.first and name == landing.cursor else '_by'),
-            'names ' ~ name ~ ', which is not a column of ' ~ landing.relation ~ ('; did you mean ' ~ nearest ~ '?' if nearest else ''),
+            'names ' ~ name ~ ', which is not a column of ' ~ landing.relation
+            ~ ('; did you mean ' ~ nearest ~ '?' if nearest else ''),
             'use one of ' ~ fields | join(', ')
         ) -%}
     {%- endfor -%}
+{%- endmacro %}
+
+{% macro _check_partitioned_table_types(landing, fields) -%}
     {#- cursor_as_bigint raises its own error for an unsupported type. -#}
-    {%- set cursor = cursor_as_bigint(landing.cursor, fields) -%}
-    {%- for name in landing.by if not modules.re.fullmatch('tinyint|smallint|int|bigint|decimal.*|boolean|string|date', fields[name]) -%}
+    {%- do cursor_as_bigint(landing.cursor, fields) -%}
+
+    {%- set partition_types = 'tinyint|smallint|int|bigint|decimal.*|boolean|string|date' -%}
+    {%- for name in landing.by if not modules.re.fullmatch(partition_types, fields[name]) -%}
         {%- do setting_error(
             'resequencer__arrivals_cursor_by',
             'names ' ~ name ~ ', which is ' ~ fields[name],
             'use columns of whole numbers, decimals, strings, dates or booleans'
         ) -%}
     {%- endfor -%}
+
     {%- for name, type in fields.items() if modules.re.search('map<(?!string,)', type) -%}
         {%- do setting_error(
             'resequencer__arrivals_cursor_by',
-            'is set, so rows are copied as JSON, but ' ~ name ~ ' is ' ~ type ~ ', and JSON supports only strings as map keys',
-            'set resequencer__arrivals_relation to a view that omits this column, or that selects map_entries(' ~ name ~ ') instead'
+            'is set, so rows are copied as JSON, but ' ~ name ~ ' is ' ~ type
+            ~ ', and JSON supports only strings as map keys',
+            'set resequencer__arrivals_relation to a view that omits this column,'
+            ~ ' or that selects map_entries(' ~ name ~ ') instead'
         ) -%}
     {%- endfor -%}
-    {%- do check_columns(record_fields()) -%}
-    {%- do check_lookback() -%}
 {%- endmacro %}

@@ -1,7 +1,7 @@
 {% macro table_records(landing, ranges) -%}
     {#-
-        The new rows of a table's partitions (new_table_ranges) in the form of landing_records, each as JSON. place increases with the
-        cursor, and is unique within a partition. Rows also have cursor and kind:
+        The new rows of a table's partitions (new_table_ranges) in the form of landing_records, each as JSON.
+        place increases with the cursor, and is unique within a partition. Rows also have cursor and kind:
           record   a new row
           missed   a row that appeared too far below the highest cursor, or that cannot be identified as new
           rebuilt  with --full-refresh, marks that earlier missed rows are now loaded
@@ -57,8 +57,8 @@
 
 {% macro table_rows(landing, bounds, with_others=false) -%}
     {#-
-        A query of the table rows that may be new: file_path (the partition), cursor, record (a struct of the columns). The caller filters
-        them before it converts them to JSON (as_json), which costs more than everything else.
+        A query of the table rows that may be new: file_path (the partition), cursor, record (a struct of the columns).
+        The caller filters them before it converts them to JSON (as_json), which costs more than everything else.
     -#}
     {%- set fields = table_fields(landing.relation) -%}
     (
@@ -73,78 +73,102 @@
 
 {% macro _table_rows_filter(landing, fields, bounds, with_others=false) -%}
     {#-
-        A condition for the table rows at or above the lowest relevant cursor of their partition (_table_bounds). It only lets Spark skip
-        files, and may select more. A new partition is selected whole. with_others also selects partitions that are not known yet. This
-        works if the partition is one whole number, as in Kafka.
+        A condition for the table rows at or above the lowest relevant cursor of their partition (_table_bounds).
+        It only lets Spark skip files, and may select more. A new partition is selected whole.
+        with_others also selects partitions that are not known yet.
+        This works if the partition is one whole number, as in Kafka.
     -#}
-    {%- set column, is_number = quoted_name(landing.by[0]), landing.by | length == 1 and fields[landing.by[0]] in integer_types() -%}
     {%- set cursor, type = quoted_name(landing.cursor), fields[landing.cursor] -%}
-    {%- set has_cursor = 'not (' ~ lacks_cursor(cursor, {cursor: type}) ~ ')' -%}
-    {%- if not bounds or bounds | length > 200 or is_full_refresh() or (with_others and not is_number) -%}
-        {%- do return(has_cursor) -%}
+    {%- set is_number = landing.by | length == 1 and fields[landing.by[0]] in integer_types() -%}
+    {%- set reads_all = not bounds or bounds | length > 200 or is_full_refresh() or (with_others and not is_number) -%}
+
+    not ({{ lacks_cursor(cursor, {cursor: type}) }})
+    {%- if not reads_all %}
+    and (
+        {%- for bound in bounds %}
+        {{ 'or ' if not loop.first }}{{ _table_partition_filter(landing, fields, bound.path) }}
+        {%- if bound.lowest is not none %} and {{ cursor }} >= {{ typed_cursor_literal(bound.lowest, type) }}{% endif %}
+        {%- endfor %}
+        {%- if with_others %}
+        or {{ _unknown_partitions_filter(quoted_name(landing.by[0]), bounds) }}
+        {%- endif %}
+    )
+    {%- endif %}
+{%- endmacro %}
+
+{% macro _unknown_partitions_filter(column, bounds) -%}
+    {#- A condition for the partitions without bounds: null, and numbers below, between and above the known ones. -#}
+    {%- set paths = bounds | map(attribute='path') | list -%}
+    {%- set numbers = paths | reject('eq', '/null') | map('int') | sort -%}
+
+    {%- if not numbers -%}
+        {{ column }} is not null
+    {%- else -%}
+        {%- if '/null' not in paths -%}
+        {{ column }} is null or
+        {%- endif %}
+        {{ column }} < {{ numbers[0] }}
+        {%- for below, above in zip(numbers, numbers[1:]) if above > below + 1 %}
+        or {{ column }} < {{ above }} and {{ column }} > {{ below }}
+        {%- endfor %}
+        or {{ column }} > {{ numbers[-1] }}
     {%- endif -%}
-    {%- set stretches, numbers = [], [] -%}
-    {%- for bound in bounds -%}
-        {%- set is_there = _table_partition_filter(landing, fields, bound.path) -%}
-        {%- do stretches.append(
-            is_there ~ ('' if bound.lowest is none else ' and ' ~ cursor ~ ' >= ' ~ typed_cursor_literal(bound.lowest, type))
-        ) -%}
-        {%- do numbers.append(bound.path | int) if bound.path != '/null' -%}
-    {%- endfor -%}
-    {%- if with_others -%}
-        {%- if numbers | length == bounds | length -%}{%- do stretches.append(column ~ ' is null') -%}{%- endif -%}
-        {%- for number in numbers | sort -%}
-            {%- do stretches.append(
-                column ~ ' < ' ~ number ~ ('' if loop.first else ' and ' ~ column ~ ' > ' ~ loop.previtem)
-            ) if loop.first or number > loop.previtem + 1 -%}
-            {%- if loop.last -%}{%- do stretches.append(column ~ ' > ' ~ number) -%}{%- endif -%}
-        {%- else -%}
-            {%- do stretches.append(column ~ ' is not null') -%}
-        {%- endfor -%}
-    {%- endif -%}
-    {%- do return(has_cursor ~ ' and (' ~ stretches | join(' or ') ~ ')') -%}
 {%- endmacro %}
 
 {% macro _table_partition(landing) -%}
     {#-
-        SQL for the partition of a table row as a string (resequencer__arrivals_cursor_by): its value, or `a=1/b=2`. Null is `/null`, which
-        no value can be, because `/` and `%` in values are written as `%2F` and `%25`.
+        SQL for the partition of a table row as a string (resequencer__arrivals_cursor_by): its value, or `a=1/b=2`.
+        Null is `/null`, which no value can be, because `/` and `%` in values are written as `%2F` and `%25`.
     -#}
-    {%- set parts = [] -%}
-    {%- for column in landing.by -%}
-        {%- set value = "coalesce(replace(replace(cast(" ~ quoted_name(column) ~ " as string), '%', '%25'), '/', '%2F'), '/null')" -%}
-        {%- do parts.append(value if landing.by | length == 1 else "'" ~ column ~ "=', " ~ value) -%}
-    {%- endfor -%}
-    {%- do return(parts[0] if landing.by | length == 1 else 'concat(' ~ parts | join(", '/', ") ~ ')') -%}
+    {%- if landing.by | length == 1 -%}
+        {{ _table_partition_value(landing.by[0]) }}
+    {%- else -%}
+        concat(
+            {%- for column in landing.by %}
+            '{{ column }}=', {{ _table_partition_value(column) }}{% if not loop.last %}, '/',{% endif %}
+            {%- endfor %}
+        )
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _table_partition_value(column) -%}
+    coalesce(replace(replace(cast({{ quoted_name(column) }} as string), '%', '%25'), '/', '%2F'), '/null')
 {%- endmacro %}
 
 {% macro _table_partition_filter(landing, fields, path) -%}
-    {#- A condition that a table row is in a partition, in a form that lets Spark skip files. This is the inverse of _table_partition. -#}
+    {#-
+        A condition that a table row is in a partition, in a form that lets Spark skip files.
+        This is the inverse of _table_partition.
+    -#}
     {%- set values = [path] -%}
     {%- if landing.by | length > 1 -%}
         {%- set pattern = [] -%}
-        {%- for column in landing.by -%}{%- do pattern.append(column ~ '=(/null|[^/]*)') -%}{%- endfor -%}
+        {%- for column in landing.by -%}
+            {%- do pattern.append(column ~ '=(/null|[^/]*)') -%}
+        {%- endfor -%}
         {%- set values = modules.re.fullmatch('(?s)' ~ pattern | join('/'), path).groups() -%}
     {%- endif -%}
-    {%- set parts = [] -%}
+
     {%- for column in landing.by -%}
-        {%- set value, name = values[loop.index0], quoted_name(column) -%}
+        {%- set name, type, value = quoted_name(column), fields[column], values[loop.index0] -%}
+        {%- set text = value.replace('%2F', '/').replace('%25', '%') -%}
         {%- if value == '/null' -%}
-            {%- do parts.append(name ~ ' is null') -%}
-        {%- elif fields[column] in integer_types() -%}
-            {%- do parts.append(name ~ ' = ' ~ value) -%}
+            {{ name }} is null
+        {%- elif type in integer_types() -%}
+            {{ name }} = {{ value }}
+        {%- elif type == 'string' -%}
+            {{ name }} = {{ sql_text(text) }}
         {%- else -%}
-            {%- set text = sql_text(value.replace('%2F', '/').replace('%25', '%')) -%}
-            {%- do parts.append(name ~ ' = ' ~ (text if fields[column] == 'string' else 'cast(' ~ text ~ ' as ' ~ fields[column] ~ ')')) -%}
+            {{ name }} = cast({{ sql_text(text) }} as {{ type }})
         {%- endif -%}
+        {{ ' and ' if not loop.last }}
     {%- endfor -%}
-    {%- do return(parts | join(' and ')) -%}
 {%- endmacro %}
 
 {% macro known_table_rows(arrivals, bounds) -%}
     {#-
-        A query of the table rows that `arrivals` already has at the compared cursors (_table_bounds): file_path, cursor, raw_record. Missed
-        rows count too, except during and after a --full-refresh, which loads them.
+        A query of the table rows that `arrivals` already has at the compared cursors (_table_bounds): file_path,
+        cursor, raw_record. Missed rows count too, except during and after a --full-refresh, which loads them.
     -#}
     (
         select
@@ -166,10 +190,11 @@
 
 {% macro late_table_rows(landing, arrivals, bounds) -%}
     {#-
-        A query of the rows at or below their partition's highest cursor that are not in `arrivals`: file_path, cursor, raw_record, kind
-        (record, or missed if too far below), new_count. If loaded rows are no longer in the table, they were changed. Then only the number
-        of new rows at that cursor is known (raw_record is null), and they count as missed. For a --full-refresh, no row is too far below
-        (again_from is null).
+        A query of the rows at or below their partition's highest cursor that are not in `arrivals`: file_path, cursor,
+        raw_record, kind (record, or missed if too far below), new_count.
+        If loaded rows are no longer in the table, they were changed.
+        Then only the number of new rows at that cursor is known (raw_record is null), and they count as missed.
+        For a --full-refresh, no row is too far below (again_from is null).
     -#}
     (
         select
@@ -182,35 +207,7 @@
             select
                 *,
                 sum(greatest(known_count - present_count, 0)) over (partition by file_path, cursor) as changed_count
-            from (
-                select
-                    copies.file_path,
-                    copies.cursor,
-                    copies.raw_record,
-                    bounds.again_from,
-                    count_if(copies.is_present) as present_count,
-                    count_if(not copies.is_present) as known_count
-                from (
-                    select
-                        there.file_path,
-                        there.cursor,
-                        {{ as_json('there.record') }} as raw_record,
-                        true as is_present
-                    from {{ table_rows(landing, bounds) }} as there
-                    inner join {{ table_bounds_relation(bounds) }} as bounds
-                        on
-                            there.file_path = bounds.file_path
-                            and there.cursor >= coalesce(bounds.lowest, there.cursor)
-                            and there.cursor <= bounds.known
-                    union all
-                    select
-                        *,
-                        false as is_present
-                    from {{ known_table_rows(arrivals, bounds) }}
-                ) as copies
-                inner join {{ table_bounds_relation(bounds) }} as bounds on copies.file_path = bounds.file_path and copies.cursor <= bounds.known
-                group by copies.file_path, copies.cursor, copies.raw_record, bounds.again_from
-            ) as counted
+            from ({{ _table_copy_counts(landing, arrivals, bounds) }}) as counted
         ) as compared
         where present_count <> known_count
         group by 1, 2, 3, 4
@@ -218,34 +215,81 @@
     )
 {%- endmacro %}
 
+{% macro _table_copy_counts(landing, arrivals, bounds) -%}
+    {#- A query of each compared row, with its number of copies in the table (present) and in `arrivals` (known). -#}
+    select
+        copies.file_path,
+        copies.cursor,
+        copies.raw_record,
+        bounds.again_from,
+        count_if(copies.is_present) as present_count,
+        count_if(not copies.is_present) as known_count
+    from (
+        select
+            there.file_path,
+            there.cursor,
+            {{ as_json('there.record') }} as raw_record,
+            true as is_present
+        from {{ table_rows(landing, bounds) }} as there
+        inner join {{ table_bounds_relation(bounds) }} as bounds
+            on
+                there.file_path = bounds.file_path
+                and there.cursor >= coalesce(bounds.lowest, there.cursor)
+                and there.cursor <= bounds.known
+        union all
+        select
+            *,
+            false as is_present
+        from {{ known_table_rows(arrivals, bounds) }}
+    ) as copies
+    inner join {{ table_bounds_relation(bounds) }} as bounds
+        on copies.file_path = bounds.file_path and copies.cursor <= bounds.known
+    group by copies.file_path, copies.cursor, copies.raw_record, bounds.again_from
+{%- endmacro %}
+
 {% macro is_still_missed(arrivals, rows_) -%}
     {#- A condition on arrivals: the row was missed in its table, and no later --full-refresh has read it. -#}
     {{ rows_ }}.kind = 'missed'
-    and {{ rows_ }}.ingest_batch >= (select coalesce(max(later.ingest_batch), 0) from {{ arrivals }} as later where later.kind = 'rebuilt')
+    and {{ rows_ }}.ingest_batch >= (
+        select coalesce(max(later.ingest_batch), 0) from {{ arrivals }} as later
+        where later.kind = 'rebuilt'
+    )
 {%- endmacro %}
 
 {% macro warn_of_rows_without_cursor(relation, cursor, fields) -%}
     {#- Warns in every run about table rows without a cursor value. -#}
     {%- set column = quoted_name(cursor) -%}
-    {%- set count = run_query(
-        'select count(*) from ' ~ relation ~ ' where ' ~ lacks_cursor(column, {column: fields.get(cursor)})
-    ).rows[0][0] | int -%}
+    {%- set query -%}
+        select count(*)
+        from {{ relation }}
+        where {{ lacks_cursor(column, {column: fields.get(cursor)}) }}
+    {%- endset -%}
+    {%- set count = run_query(query).rows[0][0] | int -%}
+
     {%- if count > 0 -%}
+        {%- set is_timestamp = fields.get(cursor) in ['timestamp', 'timestamp_ntz'] -%}
         {%- do exceptions.warn(
             'resequencer__arrivals_cursor: ' ~ count ~ ' rows of ' ~ relation ~ ' are not read: ' ~ cursor
-            ~ ' is null' ~ (', or outside of the years 1 to 9999' if fields.get(cursor) in ['timestamp', 'timestamp_ntz'])
-            ~ ', so a run cannot tell whether they are new. They have no verdict. Fix: give them a value, in the table or in a view.'
+            ~ ' is null' ~ (', or outside of the years 1 to 9999' if is_timestamp)
+            ~ ', so a run cannot tell whether they are new. They have no verdict.'
+            ~ ' Fix: give them a value, in the table or in a view.'
         ) -%}
     {%- endif -%}
 {%- endmacro %}
 
 {% macro log_missed_rows(count, relation, cursor, first, last, is_unclear=false) -%}
-    {#- Warns about table rows without a verdict. They appeared too late, or (is_unclear) the new rows cannot be identified. -#}
+    {#-
+        Warns about table rows without a verdict.
+        They appeared too late, or (is_unclear) the new rows cannot be identified.
+    -#}
     {%- set why = 'cannot be distinguished from rows that were changed or deleted after they were read' if is_unclear
         else 'appeared too late' -%}
+    {%- set remedy = '' if is_unclear
+        else ' Fix: run with --full-refresh to load them, and use a longer lookback to find such rows in time.' -%}
+
     {%- do exceptions.warn(
-        'resequencer__arrivals_lookback: ' ~ count ~ ' rows of ' ~ relation ~ ' ' ~ why ~ ', with ' ~ cursor ~ ' from '
-        ~ first ~ ' to ' ~ last ~ '. They have no verdict; resequencer__missed_rows counts them.'
-        ~ ('' if is_unclear else ' Fix: run with --full-refresh to load them, and use a longer lookback to find such rows in time.')
+        'resequencer__arrivals_lookback: ' ~ count ~ ' rows of ' ~ relation ~ ' ' ~ why
+        ~ ', with ' ~ cursor ~ ' from ' ~ first ~ ' to ' ~ last
+        ~ '. They have no verdict; resequencer__missed_rows counts them.' ~ remedy
     ) -%}
 {%- endmacro %}
