@@ -1,32 +1,45 @@
 {% macro choose_bake_times(ledger, last) -%}
     {#-
-        Sets this batch's bake time for each order group with `bake_time: auto`. It depends only on the longest advice for any ruleset of
-        the group and on what the last batch recorded (docs/advice.md). `order_groups()` returns it while the ledger compiles, and the batch
-        records it.
+        Sets this batch's bake time for each order group with `bake_time: auto`. It depends only on the longest advice
+        for any ruleset of the group and on what the last batch recorded (docs/advice.md). `order_groups()` returns it
+        while the ledger compiles, and the batch records it.
     -#}
     {%- set advice = _advice_relation(ledger) if ledger and has_mode('auto') else none -%}
-    {%- set rows_ = run_query(
-        'select ruleset, cast(advised_ms as string) from ' ~ advice ~ ' where advised_ms is not null'
-    ).rows if advice is not none else [] -%}
-    {%- set group_of = dict(zip(settings().rulesets | map(attribute='name'), settings().rulesets | map(attribute='order_group'))) -%}
-    {%- set advised = {} -%}
-    {%- for row in rows_ -%}
-        {%- set name = group_of.get(row[0]) -%}
-        {%- do advised.update({name: [advised.get(name, 0), (row[1] | int) * 1000] | max}) -%}
-    {%- endfor -%}
-    {%- set taken = {} -%}
+    {%- set advised = _longest_advice_by_group(advice) if advice is not none else {} -%}
+
+    {%- set bake_times = {} -%}
     {%- for name, group in order_groups().items() if group.auto -%}
-        {%- do taken.update({name: next_bake_time(group.auto, last.get('order_groups', {}).get(name), advised.get(name))}) -%}
+        {%- set before = last.get('order_groups', {}).get(name) -%}
+        {%- do bake_times.update({name: next_bake_time(group.auto, before, advised.get(name))}) -%}
     {%- endfor -%}
-    {%- do context.update({'_resequencer_bake_times': taken}) -%}
+    {%- do context.update({'_resequencer_bake_times': bake_times}) -%}
+{%- endmacro %}
+
+{% macro _longest_advice_by_group(advice) -%}
+    {#- The longest advice for any ruleset of each order group: {name: microseconds}. -#}
+    {%- set query -%}
+        select ruleset, cast(advised_ms as string)
+        from {{ advice }}
+        where advised_ms is not null
+    {%- endset -%}
+
+    {%- set rulesets = settings().rulesets -%}
+    {%- set group_of = dict(zip(rulesets | map(attribute='name'), rulesets | map(attribute='order_group'))) -%}
+    {%- set longest = {} -%}
+    {%- for ruleset, advised_ms in run_query(query).rows -%}
+        {%- set name = group_of.get(ruleset) -%}
+        {%- do longest.update({name: [longest.get(name, 0), (advised_ms | int) * 1000] | max}) -%}
+    {%- endfor -%}
+    {%- do return(longest) -%}
 {%- endmacro %}
 
 {% macro next_bake_time(auto, before, advised_us) -%}
     {#-
-        The bake time of the next batch: {bake_us, batches_below, is_advised}, in microseconds. The first advice is adopted at once, because
-        the initial value is only a guess; is_advised records that. After that, the bake time is raised at once if the advice is more than 5
-        % higher, because late messages are costly. It is lowered only if the advice was more than 25 % lower for three batches in a row
-        (counted by batches_below), so that one calm hour does not lower it.
+        The bake time of the next batch: {bake_us, batches_below, is_advised}, in microseconds. The first advice is
+        adopted at once, because the initial value is only a guess; is_advised records that. After that, the bake time
+        is raised at once if the advice is more than 5 % higher, because late messages are costly. It is lowered only if
+        the advice was more than 25 % lower for three batches in a row (counted by batches_below), so that one calm hour
+        does not lower it.
           auto        the bounds and the initial value
           before      the order group as the last batch recorded it; none in the first batch
           advised_us  the advice; none if there is too little data
@@ -37,6 +50,7 @@
     {%- if advised_us is none -%}
         {%- do return({'bake_us': current, 'batches_below': 0, 'is_advised': was_advised}) -%}
     {%- endif -%}
+
     {%- set wanted = [[advised_us, auto.from_us] | max, auto.to_us] | min -%}
     {%- set below = (before.get('batches_below') or 0) + 1 -%}
     {%- set is_lower = 100 * wanted < 75 * current -%}
@@ -50,17 +64,13 @@
 
 {% macro bake_periods(ledger, batch) -%}
     {#-
-        The bake times of each order group with `bake_time: auto` over time: {name: [{from_us, to_us, bake_us}]}. A normal run has only its
-        own bake time. A rebuild has the recorded bake times of all batches. A period starts just after the previous clock, so earlier
-        arrivals precede the change in a rebuild too.
+        The bake times of each order group with `bake_time: auto` over time: {name: [{from_us, to_us, bake_us}]}. A
+        normal run has only its own bake time. A rebuild has the recorded bake times of all batches. A period starts
+        just after the previous clock, so earlier arrivals precede the change in a rebuild too.
     -#}
-    {%- set recorded = run_query(
-        'select batch.order_groups, cast(unix_micros(batch.previous_clock) as string) from ' ~ ledger
-        ~ " where disposition = 'batch' and batch.number < " ~ batch.number ~ ' order by batch.number'
-    ).rows if batch.is_rebuild and has_mode('auto') else [] -%}
-    {%- set batches = [] -%}
-    {%- for row in recorded -%}{%- do batches.append((fromjson(row[0]), fromjson(row[1] or 'null'))) -%}{%- endfor -%}
+    {%- set batches = _earlier_order_groups(ledger, batch.number) if batch.is_rebuild and has_mode('auto') else [] -%}
     {%- do batches.append((order_groups(), batch.previous_clock_us)) -%}
+
     {%- set periods = {} -%}
     {%- for name, group in order_groups().items() if group.auto -%}
         {%- set of_group = [] -%}
@@ -77,19 +87,44 @@
     {%- do return(periods) -%}
 {%- endmacro %}
 
+{% macro _earlier_order_groups(ledger, number) -%}
+    {#- The batches before `number`, oldest first: [(order groups, previous clock in microseconds or none)]. -#}
+    {%- set query -%}
+        select batch.order_groups, cast(unix_micros(batch.previous_clock) as string)
+        from {{ ledger }}
+        where disposition = 'batch' and batch.number < {{ number }}
+        order by batch.number
+    {%- endset -%}
+
+    {%- set batches = [] -%}
+    {%- for groups, clock_before_us in run_query(query).rows -%}
+        {%- do batches.append((fromjson(groups), fromjson(clock_before_us or 'null'))) -%}
+    {%- endfor -%}
+    {%- do return(batches) -%}
+{%- endmacro %}
+
 {% macro _advice_relation(ledger) -%}
-    {#- resequencer__bake_time_advice, or none. An ordinary run disables that model, so it takes the name from `note_advice_relation`. -#}
+    {#-
+        resequencer__bake_time_advice, or none. An ordinary run disables that model, so it takes the name from
+        `note_advice_relation`.
+    -#}
     {%- set noted = table_properties(ledger).get('resequencer.advice') -%}
-    {%- do return(adapter.get_relation(*(fromjson(noted) if noted else [ledger.database, ledger.schema, 'resequencer__bake_time_advice']))) -%}
+    {%- set name = fromjson(noted) if noted else [ledger.database, ledger.schema, 'resequencer__bake_time_advice'] -%}
+    {%- do return(adapter.get_relation(*name)) -%}
 {%- endmacro %}
 
 {% macro note_advice_relation() -%}
     {#- Stores the advice's name in a property of the ledger, if it has another schema or an alias (post-hook). -#}
     {%- set ledger = model_relation('resequencer__ledger') -%}
     {%- if ledger is not none -%}
-        {%- set name, usual = tojson([this.database, this.schema, this.identifier]), tojson([ledger.database, ledger.schema, model.name]) -%}
+        {%- set name = tojson([this.database, this.schema, this.identifier]) -%}
+        {%- set usual = tojson([ledger.database, ledger.schema, model.name]) -%}
+
         {%- if table_properties(ledger).get('resequencer.advice', usual) != name -%}
-            {%- do run_query('alter table ' ~ ledger ~ " set tblproperties ('resequencer.advice' = " ~ sql_text(name) ~ ')') -%}
+            {%- set query -%}
+                alter table {{ ledger }} set tblproperties ('resequencer.advice' = {{ sql_text(name) }})
+            {%- endset -%}
+            {%- do run_query(query) -%}
         {%- endif -%}
     {%- endif -%}
 {%- endmacro %}

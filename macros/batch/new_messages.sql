@@ -1,46 +1,66 @@
 {% macro is_in_batch(batch) -%}
-    {#- SQL over an intake position: whether this batch reads the message. A rebuild reads all messages up to the newest. -#}
-    {%- set is_new = 'routed.intake_cursor > ' ~ cursor_literal(batch.arrivals_from)
-    if batch.arrivals_from is not none and not batch.is_rebuild
-        else 'true' -%}
-    {%- set bounds = [] -%}
-    {%- do bounds.append('routed.intake_cursor <= ' ~ cursor_literal(batch.arrivals_to) if batch.arrivals_to is not none else 'false') -%}
-    {%- if batch.get('looks_back') -%}
-        {#- A rebuild also reads the rows that earlier batches found late. -#}
-        {%- do bounds.append(
-            '(routed.found_by is null and ' ~ is_new ~ ' or routed.found_by ' ~ ('<= ' if batch.is_rebuild else '= ') ~ batch.number ~ ')'
-        ) -%}
-    {%- elif is_new != 'true' -%}
-        {%- do bounds.append(is_new) -%}
+    {#-
+        SQL over an intake position: whether this batch reads the message. A rebuild reads all messages up to the
+        newest.
+    -#}
+    {%- set after = none if batch.is_rebuild else batch.arrivals_from -%}
+    {%- if has_subscriptions() -%}
+        (
+            routed.routed_by is null and {{ _is_arrival_of_batch(batch, after) }}
+            or {{ _is_queue_entry_of_batch(batch, after) }}
+        )
+    {%- else -%}
+        {{ _is_arrival_of_batch(batch, after) }}
     {%- endif -%}
-    {%- if not has_subscriptions() -%}{%- do return(bounds | join(' and ')) -%}{%- endif -%}
-    {#- The messages that entered ordered subscriptions are selected by MessageBox batch. The positions only help Spark skip files. -#}
-    {%- set entries = ['routed.routed_by <= ' ~ (batch.routed_to or 0)] -%}
-    {%- if batch.routed_from is not none -%}{%- do entries.append('routed.routed_by > ' ~ batch.routed_from) -%}{%- endif -%}
-    {%- if is_new != 'true' -%}
-        {%- set lowest = [batch.arrivals_from, (batch.entered_from or batch.arrivals_from + 1) - 1] | min -%}
-        {%- do entries.append('routed.intake_cursor > ' ~ cursor_literal(lowest)) -%}
-    {%- endif -%}
-    {%- do return('(routed.routed_by is null and ' ~ bounds | join(' and ') ~ ' or ' ~ entries | join(' and ') ~ ')') -%}
+{%- endmacro %}
+
+{% macro _is_arrival_of_batch(batch, after) -%}
+    {#- Arrivals are selected by position. A rebuild also reads the rows that earlier batches found late. -#}
+    {%- set is_new = 'routed.intake_cursor > ' ~ cursor_literal(after) if after is not none else 'true' -%}
+
+    {{ 'routed.intake_cursor <= ' ~ cursor_literal(batch.arrivals_to) if batch.arrivals_to is not none else 'false' }}
+    {%- if batch.get('looks_back') %}
+    and (
+        routed.found_by is null and {{ is_new }}
+        or routed.found_by {{ '<=' if batch.is_rebuild else '=' }} {{ batch.number }}
+    )
+    {%- elif after is not none %}
+    and {{ is_new }}
+    {%- endif %}
+{%- endmacro %}
+
+{% macro _is_queue_entry_of_batch(batch, after) -%}
+    {#-
+        The messages that entered ordered subscriptions are selected by MessageBox batch. The positions only help Spark
+        skip files.
+    -#}
+    routed.routed_by <= {{ batch.routed_to or 0 }}
+    {%- if batch.routed_from is not none %}
+    and routed.routed_by > {{ batch.routed_from }}
+    {%- endif %}
+    {%- if after is not none %}
+    and routed.intake_cursor > {{ cursor_literal([after, (batch.entered_from or after + 1) - 1] | min) }}
+    {%- endif %}
 {%- endmacro %}
 
 {% macro loading_run_columns(batch, rows_, taken) -%}
     {#-
-        SQL for the run that first read each row of `rows_`. That is this run, except in a rebuild, where the ledger's batch rows tell.
-        `taken` is arrivals or inputs. An arrival may have been found late by another batch (found_by). In a rebuild, the join also gives
-        intakes.number.
+        SQL for the run that first read each row of `rows_`. That is this run, except in a rebuild, where the ledger's
+        batch rows tell. `taken` is arrivals or inputs. An arrival may have been found late by another batch (found_by).
+        In a rebuild, the join also gives intakes.number.
           clock, clock_before  the clocks of that run and the one before it, in microseconds since 1970
           join                 the join that these two need after `from rows_`
           decided_to           the highest `intake` that is not decided again
     -#}
     {%- set from, to = taken ~ '_from', taken ~ '_to' -%}
-    {%- set clock, clock_before = 'cast(' ~ batch.clock_us ~ ' as bigint)', 'cast(' ~ batch.previous_clock_us | tojson ~ ' as bigint)' -%}
+    {%- set clock = 'cast(' ~ batch.clock_us ~ ' as bigint)' -%}
+    {%- set clock_before = 'cast(' ~ batch.previous_clock_us | tojson ~ ' as bigint)' -%}
     {%- set lowest = '-9223372036854775808' -%}
     {%- if not batch.is_rebuild -%}
-        {%- do return({
-            'clock': clock, 'clock_before': clock_before, 'join': '', 'decided_to': lowest if batch.get(from) is none else batch[from]
-        }) -%}
+        {%- set decided_to = lowest if batch.get(from) is none else batch[from] -%}
+        {%- do return({'clock': clock, 'clock_before': clock_before, 'join': '', 'decided_to': decided_to}) -%}
     {%- endif -%}
+
     {%- set join -%}
     left join (
         select
@@ -67,13 +87,15 @@
             (intakes.{{ from }} is null or {{ rows_ }}.intake > intakes.{{ from }})
             and (intakes.{{ to }} is null or {{ rows_ }}.intake <= intakes.{{ to }})
     {%- endset -%}
-    {%- do return({'clock': 'intakes.clock', 'clock_before': 'intakes.clock_before', 'join': join, 'decided_to': lowest}) -%}
+    {%- do return({
+        'clock': 'intakes.clock', 'clock_before': 'intakes.clock_before', 'join': join, 'decided_to': lowest
+    }) -%}
 {%- endmacro %}
 
 {% macro ingest_of_arrival(batch) -%}
     {#-
-        SQL for the number of the ingest that loaded a message: the upper bits of its intake position. For a table that is read in place, it
-        is the batch number.
+        SQL for the number of the ingest that loaded a message: the upper bits of its intake position. For a table that
+        is read in place, it is the batch number.
     -#}
     {%- if settings().arrivals_relation is none -%}
         {%- do return('shiftright(routed.intake, 24)') -%}
@@ -83,8 +105,9 @@
 
 {% macro arrival_moment(effective_us) -%}
     {#-
-        The position of a new message among all events. `us` is its effective arrival, and the other fields break ties. A message of an
-        ordered subscription arrives when it enters that queue. A time beyond max_ahead counts as the run's clock.
+        The position of a new message among all events. `us` is its effective arrival, and the other fields break ties.
+        A message of an ordered subscription arrives when it enters that queue. A time beyond max_ahead counts as the
+        run's clock.
     -#}
     named_struct(
             'us', case
