@@ -1,5 +1,8 @@
 {% macro count_batch() -%}
-    {#- Counts the results of this batch for `log_batch`, after the ledger's commit and before the clean-up. Skipped with --quiet. -#}
+    {#-
+        Counts the results of this batch for `log_batch`, after the ledger's commit and before the clean-up. Skipped
+        with --quiet.
+    -#}
     {%- if execute and not flags.QUIET and not current_batch().is_idle -%}
         {%- set batch = current_batch() -%}
         {%- set counts = run_query(_verdict_counts(batch)).rows -%}
@@ -30,7 +33,8 @@
         select
             *,
             case
-                when unix_micros(effective_arrived_at) = {{ 'null' if batch.previous is none else batch.previous_clock_us }}
+                when unix_micros(effective_arrived_at)
+                    = {{ 'null' if batch.previous is none else batch.previous_clock_us }}
                     then unix_micros(effective_arrived_at) - unix_micros(arrived_at)
             end as landed_late_us
         from {{ this }}
@@ -38,7 +42,10 @@
     where
         disposition in ('released', 'bypass', 'failure', 'nohit', 'pending')
         and not coalesce(is_stand_in, false)
-        and (batch_group = {{ batch.number }} or disposition = 'pending' and batch_group = {{ batch.previous or batch.number }})
+        and (
+            batch_group = {{ batch.number }}
+            or disposition = 'pending' and batch_group = {{ batch.previous or batch.number }}
+        )
     group by all
     order by message_count desc, reason
 {%- endmacro %}
@@ -48,7 +55,13 @@
 {%- endmacro %}
 
 {% macro _outlet_counts_text(counts) -%}
-    {%- set verbs = {'released': 'released', 'bypass': 'bypassed', 'failure': 'failed', 'nohit': 'matched no ruleset', 'pending': 'held'} -%}
+    {%- set verbs = {
+        'released': 'released',
+        'bypass': 'bypassed',
+        'failure': 'failed',
+        'nohit': 'matched no ruleset',
+        'pending': 'held',
+    } -%}
     {%- set phrases = [] -%}
 
     {%- for outlet, verb in verbs.items() -%}
@@ -56,7 +69,8 @@
         {%- for row in of_outlet if row.reason -%}
             {%- do reasons.append('{:,} {}'.format(row.message_count | int, row.reason)) -%}
         {%- endfor -%}
-        {%- do phrases.append('{:,} {}'.format(_total(of_outlet), verb) ~ (' (' ~ reasons | join(', ') ~ ')' if reasons)) -%}
+        {%- set details = ' (' ~ reasons | join(', ') ~ ')' if reasons else '' -%}
+        {%- do phrases.append('{:,} {}{}'.format(_total(of_outlet), verb, details)) -%}
     {%- endfor -%}
     {%- do return(phrases | join(', ')) -%}
 {%- endmacro %}
@@ -87,14 +101,22 @@
 
 {% macro _warn_of_padded_ids(batch) -%}
     {#- Warns if sequence ids of this batch, or of open sequences, differ only by surrounding spaces. -#}
-    {%- for row in run_query(
-        'select to_json(sort_array(collect_set(sequence_id))) as ids from ' ~ this ~ ' where batch_group = ' ~ batch.number
-        ~ ' group by order_group, trim(sequence_id) having count(distinct sequence_id) > 1 order by ids limit 1'
-    ).rows -%}
+    {%- set query -%}
+        select to_json(sort_array(collect_set(sequence_id))) as ids
+        from {{ this }}
+        where batch_group = {{ batch.number }}
+        group by order_group, trim(sequence_id)
+        having count(distinct sequence_id) > 1
+        order by ids
+        limit 1
+    {%- endset -%}
+
+    {%- for row in run_query(query).rows -%}
         {%- do exceptions.warn(
-            'resequencer: The sequence ids ' ~ printable(row[0][1:-1][:200]) ~ ' differ only by surrounding spaces, so they are ordered apart.'
-            ~ ' Fix: set resequencer__columns.sequence_id to trim(' ~ settings().columns.get('sequence_id', 'sequence_id')
-            ~ '), and run once with --full-refresh.'
+            'resequencer: The sequence ids ' ~ printable(row[0][1:-1][:200])
+            ~ ' differ only by surrounding spaces, so they are ordered apart.'
+            ~ ' Fix: set resequencer__columns.sequence_id to trim('
+            ~ settings().columns.get('sequence_id', 'sequence_id') ~ '), and run once with --full-refresh.'
         ) -%}
     {%- endfor -%}
 {%- endmacro %}
