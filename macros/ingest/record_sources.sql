@@ -1,35 +1,51 @@
 {% macro record_source(arrivals) -%}
     {#-
-        How stg_resequencer__records reads its source. `arrivals` is the table of landed records, or none for a table that is read in place.
+        How stg_resequencer__records reads its source. `arrivals` is the table of landed records, or none for a table
+        that is read in place.
           fields, types  the fields of a record and the types of the canonical columns, as {name: type}
           query          one row per record, with a column for each field that an expression uses, and these columns:
-                         _intake_cursor, _intake, _place  the record's position
-                         _raw, _raw_file, _file_time      its text, its file, and the time of a file whose records have none
-                         _fault, _is_unreadable           what its reader has found wrong, and whether that is certain
-                         _is_readable, _is_decoded        whether expressions are evaluated on it, and whether it has fields
+            _intake_cursor, _intake, _place  the record's position
+            _raw, _raw_file, _file_time      its text, its file, and the time of a file whose records have none
+            _fault, _is_unreadable           what its reader has found wrong, and whether that is certain
+            _is_readable, _is_decoded        whether expressions are evaluated on it, and whether it has fields
           passthrough    SQL over that query for the texts of the passthrough columns
           place, raw_record, identity
-                         SQL over the decoded columns: the place, the text to show, and the text for a generated message id
+                         SQL over the decoded columns: the place, the text to show, and the text for a
+                         generated message id
           needs_barrier  whether the decoding is too costly to be repeated in each filter
     -#}
     {%- do require_spark_conf() -%}
     {%- set fields = known_fields(arrivals) -%}
     {%- set types = column_types(fields) -%}
     {%- for column in computed_columns() -%}{%- do types.update({column: column_type(types, column)}) -%}{%- endfor -%}
+
     {%- set source = {
-        'fields': fields, 'types': types, 'place': 'place', 'raw_record': 'make_valid_utf8(_raw)', 'identity': '_raw', 'needs_barrier': true,
+        'fields': fields,
+        'types': types,
+        'place': 'place',
+        'raw_record': 'make_valid_utf8(_raw)',
+        'identity': '_raw',
+        'needs_barrier': true,
     } -%}
+
     {%- if arrivals is none -%}
         {#- The id of a table's row omits its text, which costs more than all the rest. -#}
-        {%- do return(dict(
-            source, query=_source_table_fields(fields), passthrough=passthrough_texts(fields), place=_row_hash(types), raw_record='_raw',
-            identity='sequence_id, sequence_number, body', needs_barrier=computed_columns() | length > 0
-        )) -%}
+        {%- do source.update(
+            query=_source_table_fields(fields),
+            passthrough=passthrough_texts(fields),
+            place=_row_hash(types),
+            raw_record='_raw',
+            identity='sequence_id, sequence_number, body',
+            needs_barrier=computed_columns() | length > 0
+        ) -%}
+    {%- elif settings().landing.format == 'text' -%}
+        {%- do source.update(query=_text_fields(arrivals, fields), passthrough=passthrough_texts(fields)) -%}
+    {%- elif settings().landing.format == 'table' -%}
+        {%- do source.update(query=_copied_table_fields(arrivals, fields), passthrough=passthrough_texts(fields)) -%}
+    {%- else -%}
+        {%- do source.update(query=_json_fields(arrivals, fields), passthrough='_passthrough') -%}
     {%- endif -%}
-    {%- set read = {'text': _text_fields, 'table': _copied_table_fields}.get(settings().landing.format) -%}
-    {%- do return(dict(
-        source, query=(read or _json_fields)(arrivals, fields), passthrough=passthrough_texts(fields) if read else '_passthrough'
-    )) -%}
+    {%- do return(source) -%}
 {%- endmacro %}
 
 {% macro _json_fields(arrivals, fields) -%}
@@ -40,6 +56,7 @@
     {%- set has_values = names and names | unique | list == names -%}
     {%- set json = 'if(_values is null, raw_record, null)' if has_values else 'record_json' if is_converted
         else 'coalesce(record_json, raw_record)' -%}
+
     with landed as (
         select
             {{ _landed_columns() }},
@@ -81,7 +98,9 @@
         -- Rereads the records whose values Spark would alter.
         select
             *,
-            case when record is not null and ({{ needs_exact_reading(fields) }}) then {{ exact_record('_json', fields) }} end as exact
+            case
+                when record is not null and ({{ needs_exact_reading(fields) }}) then {{ exact_record('_json', fields) }}
+            end as exact
         from single
     )
 
@@ -92,8 +111,11 @@
         {% endfor -%}
         {% for name in referenced_fields(fields) -%}
         {%- set own = typed_field(field_text([name], fields), fields[name]) -%}
-        {%- set is_stored = name in stored_time_fields() and fields[name] == 'timestamp' %}
-        {{ 'coalesce(' ~ own ~ ', ' ~ stored_time_fields()[name] ~ ')' if is_stored else own }} as {{ quoted_name(name) }},
+        {%- if name in stored_time_fields() and fields[name] == 'timestamp' %}
+        coalesce({{ own }}, {{ stored_time_fields()[name] }}) as {{ quoted_name(name) }},
+        {%- else %}
+        {{ own }} as {{ quoted_name(name) }},
+        {%- endif %}
         {% endfor -%}
         not _is_unreadable as _is_readable,
         record is not null as _is_decoded
@@ -128,7 +150,10 @@
 {%- endmacro %}
 
 {% macro _source_table_fields(fields) -%}
-    {#- The rows of a table that is read in place. _is_readable is always true, which Spark cannot know (try_expression). -#}
+    {#-
+        The rows of a table that is read in place. _is_readable is always true, which Spark cannot know
+        (try_expression).
+    -#}
     {%- set cursor = settings().arrivals_cursor -%}
     select
         *,
@@ -164,7 +189,8 @@
     {#- The place of a table's row. It tells the rows of one cursor value apart by their decoded contents. -#}
     xxhash64(
         message_id, sequence_id, sequence_number, sequence_total, is_last, arrived_at, message_type,
-        {{ 'properties' if types.properties == 'string' else 'map_entries(properties)' }}, body,{{ ' parts,' if has_subscriptions() }}
+        {{ 'properties' if types.properties == 'string' else 'map_entries(properties)' }},
+        body,{{ ' parts,' if has_subscriptions() }}
         case when raised is not null then _raw end
     )
 {%- endmacro %}
@@ -173,7 +199,9 @@
     {#- SQL over the decoded columns: why a record has no fields. -#}
     {%- set format = settings().landing.format -%}
     {%- set read_as = 'a row' if reads_table_rows() else 'json' if format == 'kafka' else format -%}
-    {%- set columns = ' has a column of a type that Spark does not read, two that differ in case only or one named _metadata,' -%}
+    {%- set columns = ' has a column of a type that Spark does not read,'
+        ' two that differ in case only or one named _metadata,' -%}
+
     case
         when _fault is not null then _fault
         when _is_unreadable then concat(
