@@ -1,7 +1,19 @@
 {{ config(enabled=settings().lean, severity='warn', tags=['resequencer_alert']) }}
 
 -- One row per message of the newest batch that failed or matched nothing. A clean-up merges earlier batches into its partition.
-with failures as (
+with
+{% if has_subscriptions() -%}
+routing_run as (
+
+    -- A reroute or backfill splits a run of the MessageBox into several batches.
+    select min_by(batch_id, struct(-batch.run, batch_id)) as first_batch
+    from {{ ref('resequencer__messagebox') }}
+    where disposition = 'batch'
+
+),
+
+{% endif -%}
+failures as (
 
     select
         disposition,
@@ -26,8 +38,8 @@ with failures as (
     from {{ ref('resequencer__messagebox') }}
     where
         disposition = 'unroutable'
-        and batch_group = {{ newest_messagebox_number() }}
-        and batch_id = batch_group
+        and batch_group >= (select routing_run.first_batch from routing_run)
+        and batch_id >= (select routing_run.first_batch from routing_run)
     {%- endif %}
 
 )

@@ -16,7 +16,7 @@ from tests.oracle.examples import TIMES
 from tests.support import one_value
 from tests.support.hostile import COLUMNS, FIELDS, TEN_MEGABYTES, VALUES, landing, with_value
 from tests.support.hostile_settings import SETTINGS
-from tests.support.one_value import ALL, DEEP, KINDS, PLACES, TWINS, Place, decode, differing, good, spoilt
+from tests.support.one_value import ALL, DEEP, KINDS, PLACES, TWINS, Place, corrupted, decode, differing, good
 from tests.support.project import Project, failure_text
 from tests.support.tables import VERDICTS
 
@@ -226,7 +226,7 @@ def test_a_parquet_file_with_times_out_of_range(project: Project) -> None:
     )
     land("us", pa.timestamp("us", tz="UTC"), [good * 1000, largest, None], val=val)
     land("zoneless", pa.timestamp("us"), [good * 1000 + 456])
-    rows = project.take_in("message_id, reason, body, unix_micros(arrived_at) as us, detail")
+    rows = project.ingest("message_id, reason, body, unix_micros(arrived_at) as us, detail")
     assert {row["message_id"]: (row["reason"], row["body"]) for row in rows} == {
         "ms-1": (None, "A"), "ms-2": ("no_arrival_time", "A"), "ms-3": (None, "A"),
         "local-1": (None, None), "local-2": ("no_arrival_time", None), "local-3": (None, None),
@@ -304,14 +304,14 @@ def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:
         "tags": [None, [], [("a", None)], [("a", "1"), ("a", "2")], [("real", "x")], [(f"k{n}", "v") for n in range(10_000)]],
         "inner": [None, {"text": None, "number": math.nan}, {"text": "i", "number": math.inf}, {"text": "i", "number": -1e300}],
     }  # fmt: skip
-    spoilt = {f"{field}-{place}": {field: value} for field, values in hostile.items() for place, value in enumerate(values)}  # fmt: skip
+    corrupted = {f"{field}-{place}": {field: value} for field, values in hostile.items() for place, value in enumerate(values)}  # fmt: skip
     outlets = {"released": "'released'", "failure": "reason", "pending": "reason", "bypass": "reason"}
-    half = len(spoilt) // 2
-    for part, ids in enumerate([list(spoilt)[:half], list(spoilt)[half:]]):
+    half = len(corrupted) // 2
+    for part, ids in enumerate([list(corrupted)[:half], list(corrupted)[half:]]):
         for id in ids:
             records = [
                 {**good, **changes, "message_id": name, "sequence_id": name}
-                for name, changes in ((f"{id}-before", {}), (id, spoilt[id]), (f"{id}-after", {}))
+                for name, changes in ((f"{id}-before", {}), (id, corrupted[id]), (f"{id}-after", {}))
             ]
             pq.write_table(pa.Table.from_pylist(records, types), project.landing / f"{id}.parquet")
         project.run(
@@ -325,10 +325,10 @@ def test_parquet_files_with_one_hostile_value_each(project: Project) -> None:
         for outlet, outcome in outlets.items()
     ))  # fmt: skip
     found = {row["message_id"]: tuple(row[1:]) for row in rows}
-    assert len(rows) == len(found) == 3 * len(spoilt)
+    assert len(rows) == len(found) == 3 * len(corrupted)
     wanted = ("released", "t/A/2026-01-01", "i 2", {"a": "b", "real": "7", "exact": "1.500000000"})
-    assert {id: row for id, row in found.items() if id not in spoilt and row != wanted} == {}
-    outcomes = {id: found[id][0] for id in spoilt if found[id][0] != "released"}
+    assert {id: row for id, row in found.items() if id not in corrupted and row != wanted} == {}
+    outcomes = {id: found[id][0] for id in corrupted if found[id][0] != "released"}
     assert outcomes == dict.fromkeys(["at-0", "at-1", "at-2"], "no_arrival_time") | {
         "n-0": "missing_key", "n-1": "waiting_for_predecessor", "n-2": "before_start",
         "texts-2": "undecodable", "texts-4": "undecodable",
@@ -371,7 +371,7 @@ def test_what_the_first_file_shows_of_types_stops_nothing(project: Project) -> N
     spelled = json.dumps({**base, "message_id": "spelled"}).replace("received", "RECEIVED", 1)
     doubled = json.dumps({**base, "message_id": "doubled"})[:-1] + ', "kind": "ms"}'
     project.land("part-1.json", [*records, spelled, doubled])
-    rows = project.take_in("message_id, message_type, body, properties, reason, detail")
+    rows = project.ingest("message_id, message_type, body, properties, reason, detail")
     found = {row["message_id"]: row for row in rows}
     wanted = dict.fromkeys([*variants, "spelled", "doubled"])
     wanted |= dict.fromkeys(["fraction", "too large", "no number"], "no_arrival_time")
@@ -397,7 +397,7 @@ def test_a_line_of_csv_with_too_many_columns(project: Project) -> None:
         "part-1.csv",
         ["message_id,sequence_id,sequence_number,received", good.format(1), "x," * 25_000, good.format(2)],
     )
-    assert project.take_in("sequence_number, reason") == [(1, None), (None, "undecodable"), (2, None)]
+    assert project.ingest("sequence_number, reason") == [(1, None), (None, "undecodable"), (2, None)]
 
 
 @pytest.mark.long(part="files")
@@ -425,7 +425,7 @@ def test_a_map_that_raises_leaves_nothing_to_the_next_record(
             for tag, last, val in values
         ],
     )  # fmt: skip
-    first, *failed, good = project.take_in("message_id, reason, detail, properties, message_type, body")
+    first, *failed, good = project.ingest("message_id, reason, detail, properties, message_type, body")
     assert [row[:2] for row in (first, *failed, good)] == [
         ("first", None), ("value", "undecodable"), ("key", "undecodable"), ("good", None),
     ]  # fmt: skip
@@ -442,9 +442,9 @@ def test_what_an_object_gets_later_has_the_type_in_which_it_comes(project: Proje
     }
     fields = {"sequence_id": "s", "arrived_at": "2026-03-01T10:00:00Z"}
     project.land("part-1.json", [fields | {"sequence_number": 1, "meta": {"x": 1}}])
-    assert project.take_in("message_type") == [("low",)]
+    assert project.ingest("message_type") == [("low",)]
     project.land("part-2.json", [fields | {"sequence_number": 2, "meta": {"prio": 9, "quota": 10}}])
-    assert project.take_in("sequence_number, message_type") == [(1, "low"), (2, "low")]
+    assert project.ingest("sequence_number, message_type") == [(1, "low"), (2, "low")]
 
 
 @pytest.mark.long(part="files")
@@ -460,7 +460,7 @@ def test_a_schema_with_names_that_need_quotes(project: Project) -> None:
     }
     meta = {"a b": 1, "c,d:e": "x"}
     project.land("part-1.json", [{"message_id": "m", "sequence_id": "s", "at": 1767225600000, "meta": meta}])
-    assert project.take_in("sequence_number, body, reason") == [(1, "x2", None)]
+    assert project.ingest("sequence_number, body, reason") == [(1, "x2", None)]
 
 
 GOOD = {
@@ -491,7 +491,7 @@ def test_one_value_in_a_first_file_changes_no_other_record(
     project: Project, place: Place, value: str | None
 ) -> None:
     project.variables["columns"] = one_value.COLUMNS
-    project.land("part-1.json", [good("first"), spoilt("bad", place, value), good("last")])
+    project.land("part-1.json", [good("first"), corrupted("bad", place, value), good("last")])
     found = decode(project)
     assert found["first"] == found["last"] == GOOD
     assert differing(found["bad"], GOOD, place, value) == {}
@@ -503,7 +503,7 @@ def test_a_field_that_is_there_twice_and_one_value_change_no_other_record(projec
     project.variables["columns"] = one_value.COLUMNS
     doubled = good("doubled")[:-1] + ', "flag": false}'
     bad = {f"bad-{number}": (place, DEEP[1 + number % 3]) for number, place in enumerate(PLACES)}
-    lines = [spoilt(id, *change) for id, change in bad.items()]
+    lines = [corrupted(id, *change) for id, change in bad.items()]
     project.land("part-1.json", [good("first"), doubled, *lines, good("last")])
     found = decode(project)
     assert found["first"] == found["doubled"] == found["last"] == GOOD
@@ -520,7 +520,7 @@ def test_one_value_in_a_later_file_changes_no_other_record(project: Project) -> 
         for value in ALL:
             number = len(spoilt_by)
             spoilt_by[f"bad-{number}"] = place, value
-            bad = spoilt(f"bad-{number}", place, value)
+            bad = corrupted(f"bad-{number}", place, value)
             project.land(f"part-{number + 2}.json", [good(f"good-{number}"), bad])
     found = decode(project)
     assert len(found) == 2 * len(spoilt_by) + 1
@@ -540,7 +540,7 @@ def test_an_expression_reads_numbers_and_names_as_a_path_does(project: Project, 
         "text": '"1767225600000.0"',
     }
     lines = [
-        spoilt(f"{name} in {'.'.join(map(str, place))}", place, value)
+        corrupted(f"{name} in {'.'.join(map(str, place))}", place, value)
         for name, value in as_json.items()
         for place in [("received",), ("items", 0, "t")]
     ]  # fmt: skip

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 from tests.oracle.examples import TIMES
-from tests.support.hostile import LARGEST, broken, spoilt, spoilt_cells, with_ten_megabytes
+from tests.support.hostile import LARGEST, broken, corrupted, corrupted_cells, with_ten_megabytes
 from tests.support.project import Project
 from tests.support.recipes import (
     FOLDER,
@@ -98,7 +98,7 @@ def spoilt_records_stop_nothing(project: Project, recipe: Recipe, size: str) -> 
 
 def variants_of(records: list[str], recipe: Recipe, size: str) -> list[str]:
     """The first three records, spoilt; `large`: with values of 10 MB, too."""
-    lines = [line for turn, record in enumerate(records[:3]) for line in spoilt(record, turn)]
+    lines = [line for turn, record in enumerate(records[:3]) for line in corrupted(record, turn)]
     return lines + (with_ten_megabytes(records[0], str(recipe.variables)) if size == "large" else [])
 
 
@@ -111,7 +111,7 @@ def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
     elif recipe.format == "csv":
         header = [records.pop(0)]
     lines = variants_of(records, recipe, size)
-    lines += [line for record in records[:3] if recipe.format == "csv" for line in spoilt_cells(record)]
+    lines += [line for record in records[:3] if recipe.format == "csv" for line in corrupted_cells(record)]
     if ends is None and size == "small":
         # A file each: all that are broken as a whole, and a sample of the others.
         lines = [line for record in records[:3] for line in broken(record)] + lines[::20]
@@ -173,7 +173,7 @@ def test_one_spoilt_record_in_the_first_run_changes_none_of_a_recipe(
     # The same landing place, and a new lake.
     project.schema = f"{only}_spoilt"
     chance = random.Random(f"{name} {seed}")
-    variant = chance.choice(spoilt(chance.choice(records_of(recipe)[1])))
+    variant = chance.choice(corrupted(chance.choice(records_of(recipe)[1])))
     path = project.landing / f"0-{next(iter(recipe.files))}"
     path.write_bytes(variant.encode("utf-8", "surrogatepass"))
     project.run("--select", "+stg_resequencer__records", as_of=recipe.as_of)

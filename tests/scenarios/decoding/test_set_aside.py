@@ -30,7 +30,7 @@ def message(id: str, sequence: str, number: int, **fields: Any) -> dict[str, Any
 
 def run(project: Project, *arguments: str, **settings: Any) -> int:
     """One run; how many records it has set aside."""
-    with project.heard() as lines:
+    with project.captured_logs() as lines:
         project.run(*arguments, as_of=AFTER, **settings)
     return sum(SET_ASIDE in line for line in lines)
 

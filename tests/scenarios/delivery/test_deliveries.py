@@ -10,9 +10,9 @@ from itertools import product
 from typing import Any, get_args
 
 import pytest
-from tests.oracle.deliveries import BY_ITS_LAST, Arrival, Deliveries, Policy, Report
+from tests.oracle.deliveries import BY_LAST_NUMBER, Arrival, Deliveries, Policy, Report
 from tests.oracle.examples import TIMES
-from tests.support.delivery_records import acted, message, moment, outcome
+from tests.support.delivery_records import action_record, message, moment, outcome
 from tests.support.project import Project
 
 SECOND = 1_000_000
@@ -73,7 +73,7 @@ BY_NAME = {rules.name: rules for rules in (*IN_SHORT, *AT_LENGTH)}
 @pytest.fixture
 def delivered(project: Project) -> Project:
     """A project with places where deliveries and actions land."""
-    project.leaves_out = []
+    project.excluded = []
     project.add_inputs("deliveries", "actions")
     return project
 
@@ -245,10 +245,10 @@ def disagreements(project: Project, population: list[Drawn], runs: int) -> Itera
             + [(message.message_id, behind) for message in oracle.held.values()],
             "bypass": list(oracle.bypassed.items()),
             "failure": [(message_id, "expired") for message_id in oracle.expired],
-            "closure": [(f"{drawn.sequence_id}-", oracle.closed[0] + origin, oracle.closed[1].replace(BY_ITS_LAST, "completion"), oracle.last_number)] if oracle.closed else [],
+            "closure": [(f"{drawn.sequence_id}-", oracle.closed[0] + origin, oracle.closed[1].replace(BY_LAST_NUMBER, "completion"), oracle.last_number)] if oracle.closed else [],
             "state": [(f"{drawn.sequence_id}-", oracle.next_expected(), len(oracle.waiting) + len(oracle.held))] if oracle.last_activity_us is not None else [],
             "applied": [(i,) for i in oracle.applied],
-            "rejected": oracle.rejected_for_good(),
+            "rejected": oracle.final_rejections(),
         }  # fmt: skip
         for table, rows in wanted.items():
             got = found[table].get(drawn.sequence_id, [])
@@ -379,7 +379,7 @@ def test_a_failure_may_stop_the_run(delivered: Project) -> None:
     delivered.report(
         "deliveries", "1.json", [outcome("a-1", "failed", 6, "no route"), outcome(request, "delivered", 6)]
     )
-    delivered.report("actions", "1.json", [acted(1, "skip", "skipped", 7, start=1)])
+    delivered.report("actions", "1.json", [action_record(1, "skip", "skipped", 7, start=1)])
     delivered.land("2.json", [message("b", 2, 6)])
     for _ in range(2):
         told = delivered.refusal("--select", "+resequencer__ledger", as_of=moment(10))

@@ -1,7 +1,7 @@
 """Four processors on a thousand sessions of a real lake: they die at any moment, leases end, outcomes are lost and come twice.
 
 Runs come in between. Nothing is handed on out of order or behind a failure that stops, and nothing twice without a reason in
-resequencer__delivery_attempts, unless its outcome or an earlier one was taken out of the folder. The short form is test_handing_on.py.
+resequencer__delivery_attempts, unless its outcome or an earlier one was taken out of the folder. The short form is test_handover.py.
 """
 
 from __future__ import annotations
@@ -91,7 +91,7 @@ def test_whoever_dies(project: Project, tmp_path: Path) -> None:
         "rulesets": RULESETS,
         "deliveries": {"format": "json", "path": str(tmp_path / "deliveries")},
     }
-    project.leaves_out = ["path:models/flow"]
+    project.excluded = ["path:models/flow"]
     rules = {f"s{n}": str(chance.choice(RULESETS)["name"]) for n in range(SESSIONS)}
     numbers = range(1, MESSAGES + 1)
     project.land(

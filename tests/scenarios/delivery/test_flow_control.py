@@ -46,7 +46,7 @@ def numbers(ranges: list[tuple[int, int]]) -> set[int]:
 
 @pytest.mark.parametrize("runs", [2, pytest.param(5, marks=pytest.mark.long(part="histories"))])
 def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Project, runs: int) -> None:
-    project.leaves_out = []
+    project.excluded = []
     project.variables = {
         # A buffer that overruns stops the run.
         "rulesets": [{"name": "r", "session_size": SESSION_SIZE, "on_overflow": "fail"}],
@@ -97,7 +97,7 @@ def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Proj
             if row.status == "given_up":
                 assert row.attempt == 2 < attempts
         asked |= missing
-        producer.heed(told, run * INTERVAL)
+        producer.apply_window(told, run * INTERVAL)
     assert asked
     # Unit tests of a model that is enabled here only.
     tested = project.invoke("test", "--select", "int_resequencer__resend_requests,test_type:unit")
@@ -118,7 +118,7 @@ def test_a_producer_that_goes_by_credits_never_overruns_the_buffer(project: Proj
 
 @pytest.mark.long(part="histories")
 def test_settled_requests_are_merged_and_forgotten(project: Project) -> None:
-    project.leaves_out = []
+    project.excluded = []
     project.variables = {
         "tidy_every": 2, "retain": "60s",
         "resend": {"wait": "1h"},

@@ -19,8 +19,8 @@ import pytest
 from deltalake import DeltaTable
 from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
-from tests.support.lease_history import holder_at, turns, versions
-from tests.support.leasing import HOUR, INVENTED, age, wait_until
+from tests.support.lease_history import holder_at, lease_changes, versions
+from tests.support.leasing import HOUR, SYNTHETIC_TABLES, backdate_lease, wait_until
 from tests.support.process import ProcessProject
 from tests.support.project import ROOT, Project, failure_text
 from tests.support.spark_home import connect_server
@@ -144,7 +144,7 @@ def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
         assert versions_of(project) == before
 
         # Its time is up, and another takes over: what the first one says comes too late.
-        age(project, "s0", "2 hours")
+        backdate_lease(project, "s0", "2 hours")
         b.lease(2, HOUR)
         assert ids(b) == {"s0", "s2"}
         taken = [one for one in b.messages() if one.sequence_id == "s0"]
@@ -162,7 +162,7 @@ def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
         assert ids(a) == {"s1"}
 
         # Up, but not taken over: still too late, and renewing does not bring it back.
-        age(project, "s2", "2 hours")
+        backdate_lease(project, "s2", "2 hours")
         third = [one for one in b.messages() if one.sequence_id == "s2"]
         assert not third
         assert b.renew() == {Session("all", "s2")}
@@ -179,7 +179,7 @@ def test_a_processor(project: Project, tmp_path: Path, lake: Path) -> None:
         assert [one.release_position for one in first] == [1]
         c.report(first[0], "delivered")
         # Long ago, a lease is forgotten by whoever changes another.
-        age(project, "s0", "3 days")
+        backdate_lease(project, "s0", "3 days")
         assert not c.renew()
         leases = project.query("select sequence_id, processor from {s}.resequencer__leases order by 1")
         assert [tuple(row) for row in leases] == [("s1", "c"), ("s2", "c"), ("t", "c")]
@@ -303,7 +303,7 @@ def fight(
         if is_invented:
             lake.sql(
                 "create schema fight",
-                *INVENTED.format(s="fight", sessions=sessions, messages=messages).split(";"),
+                *SYNTHETIC_TABLES.format(s="fight", sessions=sessions, messages=messages).split(";"),
             )
         else:
             land(project, {f"s{n}": messages for n in range(sessions)}, "all")
@@ -337,7 +337,7 @@ def test_a_processor_is_killed_and_another_takes_over(tmp_path: Path) -> None:
             ended = {name: stopped(process) for name, process in processors.items()}
         assert {name: code for name, (code, _) in ended.items()} == {"a": -signal.SIGKILL, "b": 0}, ended
         history = versions(lake.leases)
-        assert {(turn.before["processor"], turn.after["processor"]) for turn in turns(history)} == {
+        assert {(turn.before["processor"], turn.after["processor"]) for turn in lease_changes(history)} == {
             ("a", "b")
         }
         assert_in_order_and_once(lake, history, 16)
@@ -385,7 +385,7 @@ def assert_survives(lake: Fight, count: int, kills: int, names: str = "abc") -> 
     codes = {name: code for name, (code, _) in ended.items()}
     assert codes == {name: -signal.SIGKILL if name in killed else 0 for name in processors}, ended
     history = versions(lake.leases)
-    taken = turns(history)
+    taken = lease_changes(history)
     # From those that are gone, after their time; who was stopped has left nothing leased.
     assert any(turn.before["processor"] in killed for turn in taken)
     assert all(lease["expires_at"] <= datetime.now(UTC) for lease in history[-1].values())

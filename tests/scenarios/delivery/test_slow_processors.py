@@ -8,7 +8,7 @@ from unittest.mock import Mock, patch
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.support.leasing import HOUR, INVENTED, age, wait_until
+from tests.support.leasing import HOUR, SYNTHETIC_TABLES, backdate_lease, wait_until
 from tests.support.project import Project
 
 from resequencer.processing import holding
@@ -27,7 +27,7 @@ SEARCH, READ = (Backlog, "waiting_sessions"), (Contents, "read")
 def project(lake, tmp_path_factory):
     project = Project.in_folder(tmp_path_factory.mktemp("slow"))
     project.query("create schema {s}")
-    for statement in INVENTED.format(s=project.schema, sessions=1, messages=2).split(";"):
+    for statement in SYNTHETIC_TABLES.format(s=project.schema, sessions=1, messages=2).split(";"):
         project.query(statement)
     return project
 
@@ -86,7 +86,7 @@ def test_leases_are_renewed_during_a_slow_search_or_read(project, processor):
 
 def test_a_lease_that_expires_during_the_search_is_taken_again(project, processor):
     leased = processor.lease(1, HOUR)
-    with delayed(SEARCH, lambda: age(project, "s0", "2 hours")):
+    with delayed(SEARCH, lambda: backdate_lease(project, "s0", "2 hours")):
         assert processor.lease(1, 2 * HOUR) == leased
 
 
@@ -103,8 +103,8 @@ def test_a_session_that_was_used_during_the_search_is_looked_up_again(project, p
 
 def test_a_lease_whose_renewal_commits_late_is_kept(project, processor):
     leased = processor.lease(1, HOUR)
-    age(project, "s0", "2 hours")
-    with delayed(SEARCH, lambda: age(project, "s0", "-2 hours")):
+    backdate_lease(project, "s0", "2 hours")
+    with delayed(SEARCH, lambda: backdate_lease(project, "s0", "-2 hours")):
         assert processor.lease(1, HOUR) == leased
     # The stored lease ends after the read has begun.
     ended = "update {s}.resequencer__leases set expires_at = current_timestamp()"

@@ -88,7 +88,7 @@ def unreadable(project: Project) -> Counter[str]:
 
 def taken_in(project: Project) -> tuple[Counter[str], list[str], int]:
     """The good records by sequence, the names of broken files, and the number of undecodable records and files."""
-    rows = project.take_in("group_key, reason, detail, raw_record")
+    rows = project.ingest("group_key, reason, detail, raw_record")
     failed = [row for row in rows if row["reason"] == "undecodable"]
     broken = [Path(row["raw_record"]).name for row in failed if row["detail"].startswith(UNREADABLE)]
     return Counter(row["group_key"] for row in rows if not row["reason"]), sorted(broken), len(failed)

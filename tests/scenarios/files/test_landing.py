@@ -36,7 +36,7 @@ def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
         ],
     )
     columns = {"message_type": "cast(amount * 2 as string)"}
-    rows = project.take_in("sequence_number, body, double(message_type), reason, raw_record", columns=columns)
+    rows = project.ingest("sequence_number, body, double(message_type), reason, raw_record", columns=columns)
     assert [row[:4] for row in rows[:3]] == [
         (2, "two, quoted", 2, None),
         (1, "one", 4, None),
@@ -64,7 +64,7 @@ def test_csv_with_comments_and_a_column_of_any_name(project: Project) -> None:
         "s,2,2026-03-01T10:02:00Z,b",
     ]
     project.land("a.csv", lines)
-    assert project.take_in("body, reason", columns={"body": "upper(_corrupt)"}) == [("A", None), ("B", None)]
+    assert project.ingest("body, reason", columns={"body": "upper(_corrupt)"}) == [("A", None), ("B", None)]
 
 
 @pytest.mark.long(part="files")
@@ -81,7 +81,7 @@ def test_parquet_text_and_what_a_column_of_doubles_makes_of_numbers(project: Pro
         }
     )
     frame.to_parquet(project.landing / "a.parquet")
-    assert project.take_in("sequence_number, date_format(arrived_at, 'ss.SSSSSS'), reason") == [
+    assert project.ingest("sequence_number, date_format(arrived_at, 'ss.SSSSSS'), reason") == [
         (2, "00.123456", None), (1, "00.000000", None), (None, "00.000000", "missing_key"),
     ]  # fmt: skip
 
@@ -115,9 +115,7 @@ def test_parquet_files_of_one_run_may_have_a_column_in_several_types(project: Pr
     land("hides its file", _metadata="m")
 
     def taken_in() -> tuple[dict[str, Any], list[Any]]:
-        rows = project.take_in(
-            "group_key, message_type, properties['x'], raw_record, detail", columns=columns
-        )
+        rows = project.ingest("group_key, message_type, properties['x'], raw_record, detail", columns=columns)
         return {row[0]: row[1:3] for row in rows if not row["detail"]}, [row for row in rows if row["detail"]]
 
     found, failures = taken_in()
@@ -151,7 +149,7 @@ def test_text_is_decoded_by_expressions(project: Project) -> None:
         "sequence_number": "split(value, '[|]')[1]",
         "arrived_at": "split(_raw, '[|]')[2]",
     }
-    assert project.take_in("group_key, sequence_number, reason", columns=columns) == [
+    assert project.ingest("group_key, sequence_number, reason", columns=columns) == [
         ("s", 2, None), ("s", 1, None), (None, None, "no_arrival_time"),
     ]  # fmt: skip
 
@@ -173,14 +171,14 @@ def test_each_file_once_with_odd_names_and_fields_that_come_and_go(project: Proj
         }
 
     project.land("a b'c%20{d}.json", [record(1, 1, closing=False)])
-    project.take_in("1", columns=columns)
+    project.ingest("1", columns=columns)
     # Neither `closing` is there, nor is the number an integer to Spark; what was known stays known.
     project.land("e.json", [record(2, 2) | {"details": {"number": 2, "note": 1.5}}, record(2.5, 3)])
     (project.landing / "_unfinished.json").write_text('{"name": "s"')
-    project.take_in("1", columns=columns)
+    project.ingest("1", columns=columns)
     project.land("f.json", [record(3, 4, closing=True), {"NAME": "other case", "name": "s", "details": None}])
     for _ in range(2):
-        assert project.take_in("sequence_number, is_last, reason", columns=columns) == [
+        assert project.ingest("sequence_number, is_last, reason", columns=columns) == [
             (1, False, None), (2, False, None), (None, False, "invalid_key"), (3, True, None), (None, False, "no_arrival_time"),
         ]  # fmt: skip
     files = project.query("select file_path from {s}.resequencer__arrivals where kind = 'file'")

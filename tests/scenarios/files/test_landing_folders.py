@@ -17,7 +17,7 @@ from urllib.parse import unquote
 import pandas as pd
 import pytest
 from pyspark.sql import SparkSession
-from tests.support.following import looked
+from tests.support.following import check_for_input
 from tests.support.project import ROOT, Project
 
 from resequencer.reading.folders import find_obstacles
@@ -106,10 +106,10 @@ def test_a_folder_with_partitions_subfolders_a_sink_log_and_faults(project: Proj
     assert named(warnings, "_spark_metadata", outcomes) == {"part-1.json", "part-2.json"}
     assert len(warnings) == 6
 
-    before = looked(project)
+    before = check_for_input(project)
     commit(1)
     replace_at_same_size(landing / "top.json")
-    assert looked(project).since(before.marks) == ["arrivals landed", "deliveries landed"]
+    assert check_for_input(project).since(before.marks) == ["arrivals landed", "deliveries landed"]
 
     checksum.unlink()
     (outcomes / "part-0.json").unlink()
@@ -193,7 +193,7 @@ def test_a_glob_reads_nothing_hidden_and_may_be_emptied(project: Project) -> Non
 
     shutil.rmtree(landing)
     landing.mkdir()
-    assert looked(project).marks == {"arrivals": "files 0"}
+    assert check_for_input(project).marks == {"arrivals": "files 0"}
     assert ingest(project) == []
 
 

@@ -82,7 +82,7 @@ def test_cases_from_the_field(project, names):
 
 def decode(project, shown="message_id, body, undecodable", **settings):
     """Takes in what has landed, and decodes it. Also returns what the run has said."""
-    with project.heard() as said:
+    with project.captured_logs() as said:
         project.run("--select", "+stg_resequencer__records", **{"as_of": AS_OF, **settings})
     rows = project.query(f"select {shown} from {{s}}.stg_resequencer__records order by intake, place")
     return [tuple(row) for row in rows], "\n".join(said)
@@ -141,7 +141,7 @@ def test_a_schema_leaves_other_fields_inferred(project):
         "sequence_id": "origin.device || code",
         "arrived_at": "try_to_timestamp(concat(seen, 'Z'), 'd.M.yyyy H:mm[:ss]X')",
     }
-    rows = project.take_in("message_id, group_key, cast(arrived_at as string)", columns=columns)
+    rows = project.ingest("message_id, group_key, cast(arrived_at as string)", columns=columns)
     assert rows[1] == ("second", "p007", "2026-01-31 12:05:00")
 
 

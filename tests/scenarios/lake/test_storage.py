@@ -39,7 +39,7 @@ def land_minute(project: Project, number: int) -> None:
 def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
     tidied, plain = new_project(), new_project()
     plain.landing = tidied.landing
-    tidied.leaves_out = plain.leaves_out = []
+    tidied.excluded = plain.excluded = []
     for number in range(7):
         land_minute(tidied, number)
         clock = minute(number + 1)
@@ -113,7 +113,7 @@ def test_what_is_older_than_retain_is_forgotten(project: Project) -> None:
 
 @pytest.mark.long(part="histories")
 def test_outcomes_are_not_waited_for_longer_than_retain(project: Project, tmp_path: Path) -> None:
-    project.leaves_out = []
+    project.excluded = []
     rulesets = [{"name": "sent", "delivery": "unacknowledged"}]
     settings = {
         "rulesets": rulesets, "tidy_every": 2, "keep_versions": "0s", "retain": "1m",

@@ -67,7 +67,7 @@ def test_a_lake_continues_without_its_catalog_and_cleans_up_only_old_files(proje
     os.utime(left_over, (time.time() - 7200,) * 2)
     project.land("b.json", [message(3, 30), message(1, 31)])
     # In this mode, `insert overwrite` would replace the whole table.
-    with project.heard() as lines, spark_settings({OVERWRITE_MODE: "static"}):
+    with project.captured_logs() as lines, spark_settings({OVERWRITE_MODE: "static"}):
         project.run(*OUTLETS, tidy_every=2)
 
     assert project.verdict_counts() == {"released": 4, "bypass/duplicate": 1}

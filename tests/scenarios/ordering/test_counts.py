@@ -24,7 +24,7 @@ def repeated(sequence, *seconds):
 
 def look(project, prefix):
     """The miscounted sequences, the summary, and how many inputs a run says that it has to decide."""
-    with project.heard() as said:
+    with project.captured_logs() as said:
         assert project.invoke("run-operation", "resequencer_summary").success
     (told,) = project.compiled(["{{ newest_input(model_relation('resequencer__inputs'), none)['count'] }}"])
     ((inputs,),) = project.query(

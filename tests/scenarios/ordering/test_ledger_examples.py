@@ -105,7 +105,7 @@ def texts(session: SparkSession, columns: list[str], query: str) -> Counter[str]
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_a_ledger_is_as_its_example_says(project: Project, root: Path, name: str) -> None:
     example = EXAMPLES[name]
-    project.root, project.stands = root, True
+    project.root, project.has_fixed_files = root, True
     project.edits = [
         Edit(path, FIRST[path].strip(), text.strip()) for path, text in given_by(example).items()
     ]

@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 from tests.oracle.messagebox import run_by_run as messagebox_oracle
 from tests.support.manifests import Edit
-from tests.support.messagebox import Box, crowd, differences, expected
+from tests.support.messagebox import Box, differences, expected, random_population
 from tests.support.population import Sequence, disagreements, draw_sequences, run_by_run
 from tests.support.project import ROOT
 
@@ -182,7 +182,7 @@ def sequences_of(mode, runs):
 
 def wrong_results(project, mode, runs):
     if (mode, runs) == MESSAGEBOX:
-        box, first = Box(project, in_a_file=True), crowd(0, 200, (20.0, 40.0))[:1]
+        box, first = Box(project, in_a_file=True), random_population(0, 200, (20.0, 40.0))[:1]
         box.run(first[0])
         (wanted,) = messagebox_oracle(first)
         return differences(box.seen(), expected(wanted))

@@ -6,7 +6,8 @@ from dataclasses import replace
 
 import pytest
 from tests.oracle.messagebox import Report, Run, rebuilt, run_by_run
-from tests.oracle.messagebox_examples import act, m, sub, told
+from tests.oracle.messagebox_examples import act, m, outcome_report, sub
+from tests.support.alerts import warnings
 from tests.support.messagebox import (
     Box,
     definition,
@@ -48,7 +49,7 @@ def test_reports_that_name_less_or_more(project: Project) -> None:
         *(act("unenlist", 9.5, subscription=one.name) for one in subscriptions),
     )
     box, run = Box(project), Run(10, subscriptions, messages, reports)
-    with project.heard() as lines:
+    with project.captured_logs() as lines:
         box.run(run)
     said = (
         "10 routed to subscriptions, 2 to no subscription; 10 actions applied, 1 outcomes or actions rejected"
@@ -70,6 +71,9 @@ def test_reports_that_name_less_or_more(project: Project) -> None:
         (5, 6),
         (5, 8),
     ]
+    # The reroute has split the run into two batches, and each has a routing failure.
+    project.run("--select", "+resequencer__pending", as_of=moment(10))
+    assert warnings(project, lean=True) == {"no_new_failures": 2}
 
 
 @pytest.mark.long(part="messagebox")
@@ -81,7 +85,7 @@ def test_a_long_convoy(project: Project) -> None:
             10,
             (sub("c", {}, correlate=("o",)),),
             tuple(m(f"m{n}", 1 + n / count, o="A") for n in range(count)),
-            tuple(told("delivered", 3 + n / count, f"m{n}", "c") for n in range(0, count, 2)),
+            tuple(outcome_report("delivered", 3 + n / count, f"m{n}", "c") for n in range(0, count, 2)),
         )
     )
     instances = project.query("select instance_uid, reference_count from {s}.resequencer__instances")
@@ -97,9 +101,9 @@ def test_subscriptions_that_change_while_the_lake_is_tidied(project: Project) ->
     convoy = sub("c", {"t": "line"}, correlate=("o",), is_acknowledged=False)
     runs = [
         Run(10, (kept, replace(convoy, status="stopped")), (m("m1", 9, t="x"), m("c1", 1, t="line", o="A"), m("c2", 2, t="line", o="A"))),
-        Run(20, (kept, convoy), (m("m2", 19, t="x"), m("c3", 11, t="line", o="A")), (told("delivered", 11, "m1", "a"),)),
+        Run(20, (kept, convoy), (m("m2", 19, t="x"), m("c3", 11, t="line", o="A")), (outcome_report("delivered", 11, "m1", "a"),)),
         Run(30, (kept, replace(convoy, correlate=("p",))), (m("m3", 29, t="x"), m("c4", 21, t="line", o="A", p="A"))),
-        Run(40, (), (m("m4", 39, t="x"),), (told("failed", 31, "m3", "a"),)),
+        Run(40, (), (m("m4", 39, t="x"),), (outcome_report("failed", 31, "m3", "a"),)),
     ]  # fmt: skip
     # The simulator tells convoys apart only by their values, so it gets another value for the new name.
     simulated = [

@@ -14,8 +14,8 @@ import pytest
 from pyspark.sql import SparkSession
 from tests.oracle.examples import TIMES
 from tests.oracle.messagebox import Run, rebuilt
-from tests.support.messagebox import SEEN, Box, crowd, differences, expected, moment
-from tests.support.messagebox_history import HISTORY, land_what_is_no_message
+from tests.support.messagebox import SEEN, Box, differences, expected, moment, random_population
+from tests.support.messagebox_history import HISTORY, land_invalid_records
 from tests.support.process import ProcessProject, left_running, wait_for
 from tests.support.project import Project
 from tests.support.tables import stored_differences
@@ -65,14 +65,14 @@ def test_m5_killed_runs_leave_what_undisturbed_ones_do(
 ) -> None:
     """M5: with an ordered subscription, acknowledged ones, a convoy, settings that change, and messages that are routed again."""
     box = Box(project)
-    land_what_is_no_message(box)
+    land_invalid_records(box)
     check_kills(box, HISTORY, tmp_path, kills)
 
 
 @pytest.mark.long(part="kills")
 def test_m5_random_cases_under_kills(project: Project, tmp_path: Path) -> None:
     """Before the MessageBox's commit, while it is written, and between the batches of a run."""
-    box, runs = Box(project, in_a_file=True), crowd(5000, 100 * TIMES, (20.0, 40.0))
+    box, runs = Box(project, in_a_file=True), random_population(5000, 100 * TIMES, (20.0, 40.0))
     check_kills(box, runs, tmp_path, [(0, "D", 1, 0.0), (1, "D written", 1, 2.0), (1, "D written", 2, 0.0)])
     project.run("--select", *SEEN, as_of=moment(runs[-1].clock))
     assert not differences(box.seen(), expected(rebuilt(runs)))

@@ -16,7 +16,7 @@ import pytest
 from pyspark.sql import SparkSession
 from tests.oracle.messagebox import Run
 from tests.support.messagebox import STORED, Box, moment
-from tests.support.messagebox_history import BEGINNING, CHANGED, HISTORY, land_what_is_no_message
+from tests.support.messagebox_history import BEGINNING, CHANGED, HISTORY, land_invalid_records
 from tests.support.project import Project, failure_text
 
 # The tables of the contract, and the views that are made of them.
@@ -74,7 +74,7 @@ def history(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> History:
     landing = tmp_path_factory.mktemp("guarantees") / "landing"
     landing.mkdir()
     box = Box(Project(schema=f"test_{os.getpid()}_guarantees", landing=landing))
-    land_what_is_no_message(box)
+    land_invalid_records(box)
     for one, arguments in zip(HISTORY, (("--select", *SEEN), ()), strict=True):
         box.land(one)
         run(box, one, *arguments)
@@ -297,7 +297,7 @@ def test_m4_the_times_of_runs_change_no_table(history: History, lake: Path) -> N
     for table in (*STORED, "resequencer__ledger"):
         project.query(f"drop table {{s}}.{table}")
         shutil.rmtree(lake / "warehouse" / f"{project.schema}.db" / table, ignore_errors=True)
-    land_what_is_no_message(box)
+    land_invalid_records(box)
     before = 0.0
     for clock, subscriptions in CUT:
         is_last = (clock, subscriptions) == CUT[-1]

@@ -22,7 +22,7 @@ from tests.oracle.examples import TIMES
 from tests.oracle.messagebox import MessageBox, Report, Run, Status, run_by_run
 from tests.oracle.messagebox_examples import ALL, m, sub
 from tests.oracle.simulator import simulate
-from tests.support.messagebox import STORED, Box, definition, minutes, moment, uid, united
+from tests.support.messagebox import STORED, Box, definition, merged_cases, minutes, moment, uid
 from tests.support.project import ROOT, Project
 
 O = sub("o", ALL, is_ordered=True)  # noqa: E741
@@ -168,7 +168,7 @@ def ladder(request, lake, tmp_path_factory):
         ]  # fmt: skip
 
     def run_and_read(step, *arguments, **settings):
-        with project.heard() as lines:
+        with project.captured_logs() as lines:
             project.run(*arguments, **settings)
         return Seen(lines, {view: read(project, view) for view in VIEWS[step]})
 
@@ -550,7 +550,7 @@ def verdicts(project: Project) -> list[tuple[Any, ...]]:
 @pytest.mark.long(part="routing")
 def test_random_cases(project: Project) -> None:
     """Side by side: after each run, and after a rebuild, the ledger says what its simulator makes of what the MessageBox's says."""
-    runs = united([random_case(seed) for seed in range(100 * TIMES)])
+    runs = merged_cases([random_case(seed) for seed in range(100 * TIMES)])
     names = [one.name for one in runs[0].subscriptions if one.is_ordered]
     arrived_at = {one.message_id: one.at for what in runs for one in what.messages}
     box = Box(project)

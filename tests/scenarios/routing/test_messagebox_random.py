@@ -8,8 +8,8 @@ import pytest
 from tests.oracle.examples import TIMES
 from tests.oracle.messagebox import Report, Run
 from tests.oracle.messagebox_cases import CLOCKS, in_common, one_of_many, random_case, together, too_rare
-from tests.oracle.messagebox_examples import EXAMPLES, act, m, sub, told
-from tests.support.messagebox import Box, crowd, instance_uid, united
+from tests.oracle.messagebox_examples import EXAMPLES, act, m, outcome_report, sub
+from tests.support.messagebox import Box, instance_uid, merged_cases, random_population
 from tests.support.project import Project
 
 TWO_RUNS = (20.0, 40.0)
@@ -77,26 +77,26 @@ ALONE_AND_CONVOY = (sub("a", {"t": "x"}), sub("c", {}, correlate=("o",)))
 REUSED_IDS = (
     Run(
         10, ALONE_AND_CONVOY, (m("again", 1, o="A", t="x"), m("twin", 2, o="A")),
-        tuple(told("delivered", 3, "again", name) for name in "ac"),
+        tuple(outcome_report("delivered", 3, "again", name) for name in "ac"),
     ),
     Run(
         20, ALONE_AND_CONVOY, (m("again", 11, o="A", t="x"), m("twin", 12, o="A")),
-        (*(told("delivered", 13, "again", name) for name in "ac"), told("delivered", 14, "twin", "c")),
+        (*(outcome_report("delivered", 13, "again", name) for name in "ac"), outcome_report("delivered", 14, "twin", "c")),
     ),
 )  # fmt: skip
 # A convoy with more steps than one part of the fold, and routine events between them.
 BUSY_CONVOY = Run(
     60, ALONE_AND_CONVOY[1:], tuple(m(f"m{n}", 1 + n / 2, o="A") for n in range(100)),
     (
-        *(told("failed" if n % 17 == 16 else "delivered", 3 + n / 2, f"m{n}", "c") for n in range(100)),
-        *(told("delivered", 3.5 + n / 2, f"m{n}", "c") for n in range(0, 100, 7)),
+        *(outcome_report("failed" if n % 17 == 16 else "delivered", 3 + n / 2, f"m{n}", "c") for n in range(100)),
+        *(outcome_report("delivered", 3.5 + n / 2, f"m{n}", "c") for n in range(0, 100, 7)),
         *(act(("begin", "break", "resume", "dehydrate", "ready")[n % 5], 2 + n / 2, instance="m0/c") for n in range(102)),
     ),
 )  # fmt: skip
 # A convoy whose references and answers fill more than one row of the fold's result. The last outcome is rejected.
 LONG_CONVOY = Run(
     60, ALONE_AND_CONVOY[1:], tuple(m(f"m{n}", 1, o="A") for n in range(1003)),
-    (*(told("delivered", 2, f"m{n}", "c") for n in range(1001)), told("delivered", 3, "m0", "c")),
+    (*(outcome_report("delivered", 2, f"m{n}", "c") for n in range(1001)), outcome_report("delivered", 3, "m0", "c")),
 )  # fmt: skip
 
 
@@ -115,8 +115,8 @@ def test_worked_examples(project: Project, rebuilds: bool) -> None:
         *((run, replace(run, clock=61, messages=(), reports=())) for run in (BUSY_CONVOY, LONG_CONVOY)),
     ]
     runs = together(
-        united([at_common_clocks(in_two_runs(runs)) for runs in examples], first=EXAMPLES_FROM),
-        at_common_clocks(crowd(0, EXAMPLES_FROM, TWO_RUNS)),
+        merged_cases([at_common_clocks(in_two_runs(runs)) for runs in examples], first=EXAMPLES_FROM),
+        at_common_clocks(random_population(0, EXAMPLES_FROM, TWO_RUNS)),
     )
     box = Box(project, in_a_file=True)
     box.check_runs(runs, rebuilds)
@@ -139,7 +139,7 @@ def test_worked_examples(project: Project, rebuilds: bool) -> None:
 
 @pytest.mark.parametrize(("seed", "count", "clocks"), CROWDS[1:])
 def test_random_cases(project: Project, seed: int, count: int, clocks: tuple[float, ...]) -> None:
-    Box(project, in_a_file=True).check_runs(crowd(seed, count, clocks))
+    Box(project, in_a_file=True).check_runs(random_population(seed, count, clocks))
 
 
 @pytest.mark.parametrize(("seed", "count", "clocks"), CROWDS)
@@ -161,4 +161,4 @@ def test_random_cases_that_route_again_for_themselves(project: Project, first: i
         ]
         for seed in range(first, first + 10)
     ]
-    Box(project).check_runs(united(cases))
+    Box(project).check_runs(merged_cases(cases))

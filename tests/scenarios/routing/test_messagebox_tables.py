@@ -1,4 +1,4 @@
-"""Each column that the text on BizTalk's MessageBox names has the value it should (tests/messagebox_spec.yml)."""
+"""Each column that the text on BizTalk's MessageBox names has the value it should (tests/messagebox_spec.md)."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from pyspark.sql import Row
+from tests.support.alerts import warnings
 from tests.support.messagebox import START, STORED, Box, instance_uid, minutes, moment, uid
 from tests.support.project import Project
 
@@ -112,7 +113,9 @@ def routed(lake, tmp_path_factory) -> Project:
         "deliveries", "faulty.json", {"message_id": "m1", "outcome": "deliverd", "at": moment(16)},
         {"message_id": "n", "outcome": "delivered", "action": "stop", "subscription": "orders", "at": moment(16)},
     )  # fmt: skip
-    project.run("--select", "+path:models/messagebox", as_of=moment(15))
+    with project.captured_logs() as lines:
+        project.run("--select", "+path:models/messagebox", "+resequencer__pending", as_of=moment(15))
+    assert "resequencer: The commonest reason in resequencer__routing_failure is no_match" in lines
     return project
 
 
@@ -129,6 +132,7 @@ def test_columns(routed: Project) -> None:
     check_scheduled(project)
     check_predicates(project)
     assert rejected(project) == []
+    assert warnings(project, lean=True) == {"no_new_failures": 1}
 
     project.land(
         "2.json", [message("m11", 18, t="line", order_id="o1"), message("m12", 90, t="order", amount="7")]

@@ -9,18 +9,18 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from tests.oracle.examples import TIMES
-from tests.support.following import looked
+from tests.support.following import check_for_input
 from tests.support.partitioned_source import (
     AFTER,
     COLUMNS,
     change_a_row,
     copied,
     create,
+    ingest,
     insert,
     missed,
     read,
     row,
-    take_in,
 )
 from tests.support.project import Project
 
@@ -42,7 +42,7 @@ def test_each_row_is_read_once(project: Project) -> None:
     assert [one["message_id"] for one in released] == ["0-1000", "0-1001"]
     expected = Counter(["0-1000", "0-1001", "1-5"])
     assert read(project) == expected
-    take_in(project)
+    ingest(project)
     assert len(project.query("select 1 from {s}.resequencer__arrivals where kind = 'file'")) == 2
 
     # Below the other's newest; at the newest, the same row and another one; partitions that are new; no cursor.
@@ -50,8 +50,8 @@ def test_each_row_is_read_once(project: Project) -> None:
         project, row(1, 6), row(0, 1001), row(0, 1001, "tie"), row(-1, 1), row(7, 3), row(None, 3), row(2, 0)
     )
     project.query("insert into {s}.events (partition, message_id) values (0, 'nowhere')")
-    with project.heard() as told:
-        take_in(project)
+    with project.captured_logs() as told:
+        ingest(project)
     assert any("1 rows of" in line and "is null, so a run cannot tell" in line for line in told)
     expected += Counter(["1-6", "0-1001", "tie", "-1-1", "7-3", "None-3", "2-0"])
     assert copied(project) == expected
@@ -61,23 +61,23 @@ def test_each_row_is_read_once(project: Project) -> None:
     expected += Counter(["None-3", "None-4", "at zero", "3-1"])
     assert read(project) == expected
     assert not missed(project)
-    with project.heard() as told:
+    with project.captured_logs() as told:
         assert project.invoke("run-operation", "why", "--args", "{message_id: 7-3}").success
     assert any(f"in partition 7 of {project.schema}.events" in line for line in told)
     places = project.query(
         "select file_path, place, count(*) from {s}.resequencer__arrivals where kind = 'record' group by 1, 2 having count(*) > 1"
     )
     assert not places
-    before = looked(project, as_of=AFTER)
-    assert looked(project, as_of=AFTER).since(before.marks) == []
+    before = check_for_input(project, as_of=AFTER)
+    assert check_for_input(project, as_of=AFTER).since(before.marks) == []
 
     # Below the newest and beyond the lookback of none nothing is looked at; --full-refresh looks at all.
     insert(project, row(0, 999, "below"))
-    assert looked(project, as_of=AFTER).since(before.marks) == ["arrivals landed"]
-    take_in(project)
+    assert check_for_input(project, as_of=AFTER).since(before.marks) == ["arrivals landed"]
+    ingest(project)
     assert copied(project) == expected
     project.run_again("--full-refresh", as_of=AFTER)
-    take_in(project)
+    ingest(project)
     assert read(project) == copied(project) == expected + Counter(["below"])
 
 
@@ -134,7 +134,7 @@ def test_rows_at_below_and_above_the_cursor_are_read_as_they_should(
             rows.append(row(partition, offset, name))
         insert(project, *rows)
         arguments = ("--full-refresh",) if rebuilds else ()
-        take_in(project, *arguments)
+        ingest(project, *arguments)
         model.run(there, rebuilds)
         assert copied(project) == Counter(name for _, name in model.read.elements())
         expected = Counter(str(offset) for (_, offset), _ in model.missed.elements())
@@ -178,15 +178,15 @@ def test_columns_of_all_types_are_read_as_in_the_table(project: Project) -> None
     in_place = Project(
         f"{project.schema}_in_place", project.landing, project.variables | {"arrivals_cursor_by": None}
     )
-    there = sorted(in_place.take_in(contents))
+    there = sorted(in_place.ingest(contents))
     assert len(there) == len(VALUES)
     assert {row["reason"] for row in there} > {None}
-    assert sorted(project.take_in(contents)) == there
+    assert sorted(project.ingest(contents)) == there
     # A column more, and one of a wider type, make nothing new of what has been read.
     project.query("alter table {s}.events add columns (later int)")
     project.query("alter table {s}.events set tblproperties ('delta.enableTypeWidening' = 'true')")
     project.query("alter table {s}.events alter column partition type bigint")
-    assert sorted(project.take_in(contents)) == there
+    assert sorted(project.ingest(contents)) == there
 
 
 @pytest.mark.long(part="histories")
@@ -205,13 +205,13 @@ def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> 
         ("a", "/null", "07:00:00", "text"),
         ("1e2", "2026-01-01", "07:00:00", "looks"),
     )
-    take_in(project)
+    ingest(project)
     put(("a", "1", "11:50:00", "within"), ("a", "1", "11:49:59", "below"), ("a", "1", "10:19:59", "far below"),
         ("a", None, "07:55:00", "null again"), ("a", "/null", "07:00:00.000001", "text again"), ("a", "", "01:00:00", "empty"),
         ("1e2", "2026-01-01", "06:59:59.999999", "looks again"))  # fmt: skip
-    with project.heard() as told:
-        take_in(project)
-        take_in(project)
+    with project.captured_logs() as told:
+        ingest(project)
+        ingest(project)
     expected = Counter(
         ["first", "null", "text", "looks", "within", "null again", "text again", "empty", "looks again"]
     )
@@ -228,12 +228,12 @@ def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> 
     }  # fmt: skip
 
     # What was missed, a --full-refresh takes in, and what no run can know of as well; then nothing is new.
-    take_in(project, "--full-refresh")
+    ingest(project, "--full-refresh")
     expected += Counter(["below", "far below"])
     assert copied(project) == expected
     assert not missed(project)
     put(("a", "1", "11:49:59", "below"))
-    take_in(project)
+    ingest(project)
     assert (copied(project), sum(missed(project).values())) == (expected, 1)
 
 
@@ -241,11 +241,11 @@ def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> 
 def test_rows_that_have_changed_are_not_read_twice(project: Project) -> None:
     change_a_row(project)
     insert(project, row(0, 2, "unclear"), row(0, 3, "found"))
-    take_in(project)
+    ingest(project)
     expected = Counter(["0-1", "0-2", "0-3", "found"])
     for _ in range(2):
         assert (copied(project), missed(project)) == (expected, {"2": 1})
-        take_in(project)
+        ingest(project)
 
 
 @pytest.mark.usefixtures("verdicts_only")

@@ -11,11 +11,11 @@ from tests.support.partitioned_source import (
     change_a_row,
     copied,
     create,
+    ingest,
     insert,
     missed,
     read,
     row,
-    take_in,
 )
 from tests.support.project import Project
 
@@ -24,27 +24,27 @@ from tests.support.project import Project
 def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Project) -> None:
     create(project, arrivals_lookback=2)
     insert(project, *(row(partition, offset) for partition in (0, 1) for offset in (100, 101, 102)))
-    take_in(project)
+    ingest(project)
     insert(project, row(0, 95, "below"))
-    take_in(project)
+    ingest(project)
     assert missed(project) == {"95": 1}
-    take_in(project, "--full-refresh")
+    ingest(project, "--full-refresh")
     assert not missed(project)
     insert(project, row(1, 101, "late"))
-    take_in(project)
+    ingest(project)
     expected = Counter(f"{partition}-{offset}" for partition in (0, 1) for offset in (100, 101, 102))
     expected += Counter(["below", "late"])
     assert copied(project) == expected
 
     # What was missed, and is gone by then: nothing is new, and nothing is missed any more.
     insert(project, row(1, 96, "gone"))
-    take_in(project)
+    ingest(project)
     assert missed(project) == {"96": 1}
     project.query("delete from {s}.events where message_id = 'gone'")
-    take_in(project, "--full-refresh")
+    ingest(project, "--full-refresh")
     assert not missed(project)
     insert(project, row(0, 101, "late again"), row(1, 101, "late again"))
-    take_in(project)
+    ingest(project)
     assert copied(project) == expected + Counter(["late again"] * 2)
     assert not missed(project)
 
@@ -80,10 +80,10 @@ def test_rows_beside_one_that_has_changed_are_missed_behind_a_full_refresh(proje
     expected = Counter(["0-1", "0-2", "0-3"])
     # It cannot be told which of the two is new.
     for arguments in ((), ("--full-refresh",), (), ("--full-refresh",)):
-        take_in(project, *arguments)
+        ingest(project, *arguments)
         assert (copied(project), missed(project)) == (expected, {"2": 1})
     project.query("update {s}.events set sequence_number = 1 where message_id = '0-2'")
-    take_in(project, "--full-refresh")
+    ingest(project, "--full-refresh")
     assert (copied(project), missed(project)) == (expected + Counter(["unclear"]), {})
 
 
@@ -131,14 +131,14 @@ def test_a_run_reads_no_more_of_a_row_than_whether_it_is_new(project: Project, b
     expected = put(100) + put(200)
     look("'yes'")
     project.variables["arrivals_relation"] = f"{project.schema}.seen_events"
-    take_in(project)
+    ingest(project)
     expected += put(201)
     # Whoever looks at the rest of an old row does not come back.
     look("case when offset < 199 then cast(raise_error('read again') as string) else 'yes' end")
-    take_in(project)
+    ingest(project)
     # And late ones, at the same cursor.
     put(200)
-    take_in(project)
+    ingest(project)
     expected += Counter({name: 1 for name in expected if name.endswith("-200")})
     assert copied(project) == expected
     assert not missed(project)

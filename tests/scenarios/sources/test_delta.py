@@ -48,7 +48,7 @@ def test_each_appended_row_gets_one_verdict(project, tmp_path):
         "insert overwrite {0} select * from {0} union all select 6, 'a: 1%', null",
     ):  # fmt: skip
         project.query(change.format(table))
-    with project.heard() as lines:
+    with project.captured_logs() as lines:
         project.run_for("ledger")
     verdicts = "select sequence_number, disposition, body from {s}.resequencer__ledger where message_id is not null order by 1"
     assert project.query(verdicts) == [

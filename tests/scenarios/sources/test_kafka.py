@@ -43,9 +43,9 @@ def numbered(partition: int, key: str, *numbers: int) -> list[Record]:
     return [(partition, key, f'{{"sequence_number": {number}}}') for number in numbers]
 
 
-def take_in(project: Project, **variables: Any) -> str:
+def ingest(project: Project, **variables: Any) -> str:
     """Run the arrivals alone; what the run says."""
-    with project.heard() as told:
+    with project.captured_logs() as told:
         project.run("--select", "resequencer__arrivals", **variables)
     return "\n".join(told)
 
@@ -138,7 +138,7 @@ def test_what_a_record_is_and_when_it_arrives(project: Project, broker: Broker) 
     now_ms = int(time.time() * 1000)
     for seconds in (-20, -30):
         broker.send("kinds", (1, "fifo", "early"), at_ms=now_ms + seconds * 1000)
-    take_in(project)
+    ingest(project)
     for seconds in (-40, -10, 1800, -5):
         broker.send("kinds", (1, "fifo", "late"), at_ms=now_ms + seconds * 1000)
     project.run(as_of=AFTER)
@@ -199,7 +199,7 @@ def test_holes_and_deleted_topics_stop_no_run_but_lost_records_do(
     starts = {marked: {"0": 0, "1": 1, "2": -2, "3": -2, "4": -2}, compact: {"0": 0}, gone: {"0": -2}}
     options = {"subscribe": f"{marked}, {compact},{gone}", "startingOffsets": json.dumps(starts)}
     project.variables["landing"] = broker.landing(**options)
-    take_in(project)
+    ingest(project)
 
     broker.delete(gone)
     broker.delete_before(marked, 0, 2)  # the marker after the last record is no loss
@@ -212,12 +212,12 @@ def test_holes_and_deleted_topics_stop_no_run_but_lost_records_do(
         broker.send(compact, (0, key, "1"))
     wait_until(lambda: broker.read(compact).count() == 3, 60)
     lost = f"in {marked}-2 the offsets 1 to 2 are missing"
-    with project.heard() as told:
+    with project.captured_logs() as told:
         assert "Some data may have been lost" in refusal(project)
     assert any(lost in line for line in told)
     assert len(read(project)) == 3
 
-    said = take_in(project, landing=broker.landing(**options, failondataloss="false"))
+    said = ingest(project, landing=broker.landing(**options, failondataloss="false"))
     assert lost in said
     assert said.count("are missing") == 1
     assert f"the topic {gone} no longer exists" in said
@@ -244,14 +244,12 @@ def test_a_pattern_with_a_starting_time_and_quiet_partitions(
     broker.send_in_transaction(timed, (0, "a", "aborted"), commits=False)
     options = {"startingTimestamp": since_ms, "Kafka.Isolation.Level": "READ_UNCOMMITTED"}
     project.variables["landing"] = broker.landing(subscribePattern=f"{way}-time.", **options)
-    assert f"subscribePattern matches {timed}\n" in take_in(project)
+    assert f"subscribePattern matches {timed}\n" in ingest(project)
 
     broker.create(mirror, 1)
     broker.send(mirror, (0, "a", "in time"))
     broker.send(timed, (1, "b", "in time"))
-    assert f"subscribePattern matches {', '.join(sorted([mirror, timed]))} (new: {mirror})" in take_in(
-        project
-    )
+    assert f"subscribePattern matches {', '.join(sorted([mirror, timed]))} (new: {mirror})" in ingest(project)
     assert read(project) == sorted([(f"{mirror}-0", 0), (f"{timed}-0", 1), (f"{timed}-1", 1)])
 
 

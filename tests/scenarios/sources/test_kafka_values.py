@@ -188,7 +188,7 @@ def test_local_schemas_with_and_without_a_frame(project, broker, tmp_path, forma
         for wrong, said in (({}, "framed: false"), ({9: str(files[0])}, "no schema for 2 new values")):
             assert said in project.refusal(*ARRIVALS, landing=landing | {"value": value | {"schemas": wrong}})
     broker.send(format, (0, "a", bare))
-    rows = project.take_in("body", landing=landing | {"value": value})
+    rows = project.ingest("body", landing=landing | {"value": value})
     assert [json.loads(row.body) for row in rows] == [VALUES[0], *VALUES]
 
 

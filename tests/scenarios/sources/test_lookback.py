@@ -254,11 +254,11 @@ def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None
     """What a table's commits have added is known at any depth; files that only move, or are written again, add nothing."""
     create(project, "bigint")
     insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 100)), ("null", "nowhere", 2, DAY_ONE))
-    with project.heard() as first:
+    with project.captured_logs() as first:
         project.run_for("ledger", "missed_rows", as_of=said(DAY_ONE + HOUR))
     missed = "select cursor, count from {s}.resequencer__missed_rows order by cursor"
     insert(project, ("50", "late", 50, DAY_ONE), ("50", "late", 50, DAY_ONE), ("102", "m-102", 102, DAY_ONE))
-    with project.heard() as told:
+    with project.captured_logs() as told:
         project.run_again(as_of=said(DAY_ONE + 3 * HOUR))
     assert any(
         "2 rows of" in line and "appeared too late, with position from 50 to 50" in line for line in told
@@ -292,7 +292,7 @@ def test_times_that_no_run_could_count_are_rows_without_a_cursor(project: Projec
     for micros, name in ((253402300800000000, "after"), (-62135596800000001, "before")):
         insert(project, (f"timestamp_micros({micros})", name, 2, DAY_ONE))
     for run in (1, 2):
-        with project.heard() as told:
+        with project.captured_logs() as told:
             project.run_for("ledger", as_of=said(DAY_ONE + run * HOUR))
         assert any("2 rows of" in line and "outside of the years 1 to 9999" in line for line in told)
         assert set(messages(project)) == {"m-1"}

@@ -41,7 +41,7 @@ def project_with(folder, configs):
     }.items():
         (root / name).parent.mkdir(exist_ok=True)
         (root / name).write_text(text)
-    return Project.in_folder(folder, root=root, stands=True, variables={"as_of": "newest"})
+    return Project.in_folder(folder, root=root, has_fixed_files=True, variables={"as_of": "newest"})
 
 
 def properties(project, table):
@@ -70,7 +70,7 @@ def configured(lake, tmp_path_factory):
     )
     project.query("alter table {s}.resequencer__arrivals alter column kind comment 'outdated'")
     project.land("b.json", [message(2, 1)])
-    with project.heard() as lines:
+    with project.captured_logs() as lines:
         project.run("--full-refresh", *selected)
     return SimpleNamespace(project=project, lines=lines, tables=folder / "tables")
 

@@ -58,8 +58,8 @@ def other(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
         folder,
         root=root,
         profiles=root,
-        stands=True,
-        leaves_out=[],
+        has_fixed_files=True,
+        excluded=[],
         variables={"arrivals_relation": None, "arrivals_cursor": None},
     )
 
@@ -153,7 +153,9 @@ def fed(other: Project, tmp_path: Path) -> Project:
         "arrivals_cursor": "load_id",
         "as_of": "2026-01-01T01:00:00Z",
     }
-    return Project.in_folder(tmp_path, root=other.root, profiles=other.root, stands=True, variables=variables)
+    return Project.in_folder(
+        tmp_path, root=other.root, profiles=other.root, has_fixed_files=True, variables=variables
+    )
 
 
 def children(project: Project, model: str) -> list[str]:
@@ -198,7 +200,7 @@ def test_a_model_of_the_project_is_the_input(fed: Project) -> None:
 
 def test_a_deferred_run_reads_the_other_schema_and_never_writes_it(other: Project, tmp_path: Path) -> None:
     production = Project.in_folder(
-        tmp_path, root=other.root, profiles=other.root, stands=True, variables=other.variables
+        tmp_path, root=other.root, profiles=other.root, has_fixed_files=True, variables=other.variables
     )
     production.land("a.json", [record(1, "created", "2026-01-01T00:00:00Z")])
     production.run("--select", "+int_resequencer__routed")

@@ -72,7 +72,7 @@ def test_the_same_tables_as_embedded(server: Server, project: Project) -> None:
 @pytest.mark.long(part="servers")
 def test_the_same_views_and_advice_as_embedded(remote: str, project: Project) -> None:
     project.variables = {"advice": True, "policies": [{"name": "hasty", "bake_time": "1m"}]}
-    project.leaves_out = []
+    project.excluded = []
     found = in_the_servers_zone(remote, "whole", project).contents()
     project.run()
     assert all(found[table] for table in ("released", "bake_time_advice", "what_if"))

@@ -5,7 +5,7 @@ from contextlib import ExitStack
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.support.messagebox import Box, crowd
+from tests.support.messagebox import Box, random_population
 from tests.support.process import ProcessProject
 from tests.support.scenario_lake import ScenarioLake
 from tests.support.small_project import ROOT, run_python
@@ -73,4 +73,4 @@ def test_the_scenarios_give_the_same_tables(mirror, request, tmp_path):
 
 def test_the_messagebox_gives_the_same_tables(mirror, project):
     mirror(project)
-    Box(project, in_a_file=True).check_runs(crowd(0, 200, (20.0, 40.0)))
+    Box(project, in_a_file=True).check_runs(random_population(0, 200, (20.0, 40.0)))

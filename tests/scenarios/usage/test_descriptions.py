@@ -39,7 +39,7 @@ def settings_of_every_model(project: Project) -> dict[str, Any]:
 def test_every_column_of_every_table_and_view_is_described(project: Project) -> None:
     project.start_spark()
     settings = settings_of_every_model(project)
-    project.leaves_out = []
+    project.excluded = []
     project.land("a.json", [{"sequence_id": "s", "sequence_number": 1, "arrived_at": "2026-05-01T00:00:00Z"}])
     project.run(as_of="2026-05-01T01:00:00Z", **settings)
     assert isinstance(project.manifest, Manifest)

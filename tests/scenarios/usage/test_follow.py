@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from pyspark.sql import SparkSession
-from tests.support.following import looked
+from tests.support.following import check_for_input
 from tests.support.process import ProcessProject, left_running, wait_for
 from tests.support.project import Project
 
@@ -160,13 +160,13 @@ def test_each_kind_of_input_is_looked_at(project: Project) -> None:
         "actions": {"relation": f"{project.schema}.acts"},
         "deliveries": {"relation": f"{project.schema}.outcomes"},
     }
-    before = looked(project, **settings)
+    before = check_for_input(project, **settings)
     project.land("1.json", ["{}"])
     spark("insert into {s}.acts values ('a', 'resume', 'all', 's', '2026-05-01T00:00:00Z')")
     spark("insert into {s}.sent values ('m', 'delivered', '2026-05-01T00:00:00Z')")
     spark("insert into {s}.subscribers values ('all', 'all')")
     landed = ["actions landed", "arrivals landed", "deliveries landed", "subscriptions landed"]
-    assert looked(project, **settings).since(before.marks) == landed
+    assert check_for_input(project, **settings).since(before.marks) == landed
 
 
 @pytest.mark.parametrize("name", ["source", "above"])
@@ -190,9 +190,9 @@ def test_what_waits_by_a_clock_of_then_is_due_by_that_of_now(project: Project) -
     message = {"sequence_id": "s", "sequence_number": 2, "arrived_at": "2026-05-01T00:00:00Z"}
     project.land("1.json", [message])
     project.run("--select", "+resequencer__ledger", as_of="2026-05-01T00:00:30Z", **settings)
-    assert looked(project, **settings).is_due
+    assert check_for_input(project, **settings).is_due
     # It moves with what lands, and nothing has.
-    assert not looked(project, as_of="newest", **settings).is_due
+    assert not check_for_input(project, as_of="newest", **settings).is_due
 
 
 def test_what_is_new_is_what_differs_from_the_last_run() -> None:

@@ -7,7 +7,7 @@ import pytest
 from dbt.contracts.graph.manifest import Manifest
 from tests.support.manifests import load
 from tests.support.project import Project
-from tests.support.shapes import OF_A_RUN, OF_FEATURES
+from tests.support.shapes import FEATURE_SETTINGS, RUN_SETTINGS
 
 COMMON: dict[str, Any] = {
     "as_of": "newest", "columns": {"body": "upper(text)"}, "landing": {"format": "csv", "path": "elsewhere"}, "compile_from": 0,
@@ -48,7 +48,7 @@ def graph(manifest: Manifest) -> dict[str, Any]:
 def test_settings_of_a_run_leave_the_graph_as_it_is(
     project: Project, shape: dict[str, Any], others: dict[str, Any]
 ) -> None:
-    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() | OF_A_TABLE.keys() >= OF_A_RUN | OF_FEATURES
+    assert OF_RULESETS.keys() | OF_SUBSCRIPTIONS.keys() | OF_A_TABLE.keys() >= RUN_SETTINGS | FEATURE_SETTINGS
     assert project.saved_manifest(**shape) == project.saved_manifest(**shape | others)
     with_them = project._dbt(None, "parse", shape | others)
     assert with_them.success, with_them.exception

@@ -62,7 +62,7 @@ def project_with(rulesets, folder):
         for name in rulesets
     ]
     return Project.in_folder(
-        folder, root=root, stands=True, variables={"rulesets": listed, "passthrough_columns": ["b"]}
+        folder, root=root, has_fixed_files=True, variables={"rulesets": listed, "passthrough_columns": ["b"]}
     )
 
 

@@ -64,7 +64,7 @@ def test_models_of_the_first_format_continue(lake, tmp_path, runs):
     tracked = call("state_history", "'rows'", **LATER, track="a", truncated_when="message_type = 't'")
     (root / "models/tracked_history.sql").write_text(tracked)
     variables = {"rulesets": [{"name": "rows", "key_type": "long", "bake_time": "1m"}]}
-    project = Project.in_folder(tmp_path, root=root, stands=True, variables=variables)
+    project = Project.in_folder(tmp_path, root=root, has_fixed_files=True, variables=variables)
     old_root = project_root(tmp_path / "old", unpack("d0ceab48", tmp_path / "release"), FIRST)
 
     sequences = defaultdict(list)

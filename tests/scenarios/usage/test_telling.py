@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from tests.support.alerts import warnings
 from tests.support.project import ROOT, Project
 
 from resequencer.cli.why import operation_of, refusal_in
@@ -28,7 +29,7 @@ def message(number: int, at: str, kind: str = "order", **fields: Any) -> dict[st
 
 def told(project: Project, as_of: str, **settings: Any) -> tuple[list[str], list[str]]:
     """What a run of the ledger says as it works, and at its end; each line without its begin."""
-    with project.heard() as lines:
+    with project.captured_logs() as lines:
         models = ("+resequencer__ledger", "resequencer__pending")
         project.run("--select", *models, as_of=f"{AT}{as_of}Z", rulesets=RULESETS, **settings)
 
@@ -44,14 +45,6 @@ def why(project: Project, capsys: pytest.CaptureFixture[str], success: bool = Tr
     printed = capsys.readouterr()
     assert done.success == success, printed
     return printed.out + printed.err
-
-
-def warnings(project, **settings):
-    """The tests that warn, each with its number of rows."""
-    tested = project.invoke("test", "--select", "tag:resequencer_alert", **settings)
-    assert tested.success
-    assert sum(one.node.resource_type == "test" for one in tested.result.results) == 2
-    return {one.node.name: one.failures for one in tested.result.results if one.status == "warn"}
 
 
 def test_a_run_says_what_it_came_to_and_why_says_it_of_one_message(
@@ -110,7 +103,7 @@ def test_why_knows_messages_of_no_ordered_subscription(
     ]
     project.land("1.json", [message(1, "00:00"), message(2, "00:01", kind="letter")])
     routing = ("+resequencer__find_subscriptions", "+resequencer__routing_failure", "+resequencer__ledger")
-    with project.heard() as lines:
+    with project.captured_logs() as lines:
         project.run("--select", *routing, as_of=f"{AT}01:00Z")
     assert "resequencer: The commonest reason in resequencer__routing_failure is no_subscription" in lines
     assert warnings(project) == {"no_new_failures": 1}
