@@ -36,7 +36,7 @@
             {'step': 'contiguous_entries', 'feature': 'other_algorithms'},
             {'step': 'deadlines_forced', 'feature': 'forced_deadlines'},
         {'step': 'entries_flagged_late'},
-            {'step': 'real_copies_flagged', 'feature': 'send_times'},
+            {'step': 'real_copies_flagged', 'feature': 'delivery_tracking'},
             {'step': 'stand_ins_counted', 'feature': 'stand_ins', 'otherwise': {
                 'suspension': 'cast(null as ' ~ row_type('suspension') ~ ')', 'stand_ins': '0L',
             }},
@@ -56,7 +56,7 @@
             {'step': 'entries_withdrawn', 'feature': 'withdrawals'},
             {'step': 'overflow_applied', 'feature': 'buffer_limit', 'otherwise': {'overflow': no_text}},
             {'step': 'release_positions_offset', 'feature': 'epochs'},
-            {'step': 'deliveries_applied', 'feature': 'send_times', 'otherwise': {
+            {'step': 'deliveries_applied', 'feature': 'delivery_tracking', 'otherwise': {
                 'delivery_block_reason': no_text, 'delivery_blocked_by': no_number, 'is_given_up': 'false', 'given_up_before': '0L',
                 'unused_places': '0L', 'comes_after_end': 'false', 'ended_by': no_text, 'ended_us': no_number,
             }},
@@ -117,7 +117,7 @@
         'close_and_reset_actions': ('operator_actions', {
             'arrival_moment': moment, 'action': 'string', 'begins_at': 'bigint', 'step': 'bigint',
         }),
-        'delivery_states': ('send_times', {'epoch': 'bigint', 'delivery_state': row_type('delivery_state'), 'changed_us': 'bigint'}),
+        'delivery_states': ('delivery_tracking', {'epoch': 'bigint', 'delivery_state': row_type('delivery_state'), 'changed_us': 'bigint'}),
         'drop_actions': ('operator_actions', {'arrival_moment': moment, 'from_position': 'bigint', 'to_position': 'bigint'}),
         'idle_periods': ('expiry', {'last_activity_us': 'bigint', 'expires_us': 'bigint', 'silences': 'array<bigint>'}),
         'ids_at_threshold': ('sorted_keys', {'epoch': 'bigint', 'position': 'bigint', 'message_ids': 'array<string>'}),

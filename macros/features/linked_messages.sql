@@ -1,24 +1,3 @@
-{% macro linked_messages_in_ledger(step) -%}
-    {#-
-        A message that covers several numbers (span_to) has the position of the last one. It may have been held before it turned out
-        to be a duplicate.
-    -#}
-    {%- if step == 'gaps' %}
-        if(kind = 'message' and algorithm = 'linked', coalesce(extras.link.settles, 0), so_far) as settles
-    {%- elif step == 'entries' %}
-        coalesce(extras.link.first, so_far) as first_number,
-        so_far or coalesce(extras.link.was_held, false) as was_kept
-    {%- elif step == 'aggregates' %}
-        concat(so_far, flatten(collect_list(extras.link.ranges))) as skipped,
-        sum(case when verdict = 'pending' then extras.link.covers end) as pending_numbers
-    {%- elif step == 'state' %}
-        case when algorithm = 'linked' then coalesce(pending_numbers, 0) end as pending_numbers,
-        case when algorithm = 'linked' then size(filter(skipped, one -> one.state in ('skipped', 'forgotten'))) end as skipped_count
-    {%- elif step == 'rows' %}
-        case when is_message then message.linked_number end as linked_number
-    {%- endif %}
-{%- endmacro %}
-
 {% macro cut_into_pieces(spans) -%}
     {#-
         Cuts the numbers of each epoch at both ends of every span, so that a span covers each piece wholly or not at all.

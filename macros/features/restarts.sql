@@ -1,26 +1,3 @@
-{% macro restarts_in_ledger(step) -%}
-    {#- The state keeps the number that later ones are compared with. A restart closes the epoch. -#}
-    {%- if step == 'entries' %}
-        so_far or (is_given_up and ended_by = 'restart') as may_be_first
-    {%- elif step == 'aggregates' %}
-        max(case when is_eligible and (kind = 'fill' or (kind = 'message' and is_new)) then position end) as highest_counted,
-        max(extras.compared_with) as compared_with,
-        max(case when counts then coalesce(extras.original_arrival.us, arrival_moment.us) end) as arrived_us,
-        max(extras.ends_at.us) as restarted_us
-    {%- elif step == 'close times' %}
-        coalesce(case when pending_count = 0 then coalesce(before.restarted_us, restarted_us) end, so_far) as ended_early_us
-    {%- elif step == 'state' %}
-        {% set reference -%}
-            if(compared_with is null, greatest(before.reference, {{ number_at('highest_counted') }}), {{ number_at('compared_with.position') }})
-        {%- endset -%}
-        {{ capped(reference, 'last_number') }} as reference,
-        greatest(before.arrived_us, arrived_us) as arrived_us,
-        coalesce(before.restarted_us, restarted_us) as restarted_us
-    {%- elif step == 'rows' %}
-        if(is_pending and reason = 'awaiting_confirmation', timestamp_micros(extras.session_end_us), so_far) as due_at
-    {%- endif %}
-{%- endmacro %}
-
 {% macro restart_event(arrival_moment, action, position) -%}
     {#- An input of the fold in int_resequencer__restarts_folded (row event). Other fields are given by name, and the fold sets the rest. -#}
     {{- row_of('event', {
@@ -82,4 +59,12 @@
         overflows 64 bits.
     -#}
     coalesce({{ number }} > try_add({{ reference }}, {{ distance }} div rules.step), false)
+{%- endmacro %}
+
+{% macro restart_reference() -%}
+    {#- SQL over a sequence's aggregates for the number that later arrivals are compared with. -#}
+    {%- set reference -%}
+        if(compared_with is null, greatest(before.reference, {{ number_at('highest_counted') }}), {{ number_at('compared_with.position') }})
+    {%- endset -%}
+    {{ capped(reference, 'last_number') }}
 {%- endmacro %}

@@ -41,10 +41,11 @@
         'skips_and_resets': actions,
         'resends': actions and settings().deliveries is not none,
         'drops': drops,
-        'delivery_tracking': any.delivers or has_inputs(),
-        'send_times': any.delivers,
+        'delivery_tracking': any.delivers,
 
         'other_algorithms': other_algorithms,
+        'filled_numbers': any.delivers or any.partial_us,
+        'early_ends': any.delivers or any.follows,
         'forced_deadlines': any.follows or drops,
         'withdrawals': 'sorted' in algorithms or any.holds_whole,
         'forced_verdicts': other_algorithms or drops or any.follows or any.delivers or any.session_size or any.replaces,
@@ -84,6 +85,17 @@
     {%- do return(true) -%}
 {%- endmacro %}
 
+{% macro uses() -%}
+    {#- Whether a step of models/ledger needs the rules of any of these features. A unit test has all rules. An unknown name is an error. -#}
+    {%- if model.resource_type == 'unit_test' -%}{%- do return(true) -%}{%- endif -%}
+
+    {%- set answers = [] -%}
+    {%- for feature in varargs -%}
+        {%- do answers.append(feature_in_use(feature)) -%}
+    {%- endfor -%}
+    {%- do return(true in answers) -%}
+{%- endmacro %}
+
 {% macro _is_feature_used(feature) -%}
     {#- The models of a command share one answer. A unit test has vars of its own. -#}
     {%- set used = used_features() if model.resource_type == 'unit_test' else cached('features', used_features) -%}
@@ -109,7 +121,7 @@
         A new table needs a commit of its own for that, which only a large batch is worth.
     -#}
     {%- if execute and has_session() -%}
-        {%- set unused = [] if feature_in_use('delivery_tracking') else ['attempt', 'input'] -%}
+        {%- set unused = [] if feature_in_use('delivery_tracking') or has_inputs() else ['attempt', 'input'] -%}
         {%- do unused.extend([] if feature_in_use('ranked_keys') else ['key_value', 'last_key_value']) -%}
         {%- if load_relation(this) is not none or run_cache().get('row_count', 0) >= settings().compile_from -%}
             {%- do adapter.omit_columns(unused) -%}

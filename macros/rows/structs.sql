@@ -60,12 +60,12 @@
 
 {% macro parse_select_list(select_list) -%}
     {#-
-        Splits `expression as name, column, ...` into {name: expression}, and removes its `--` comments.
+        Splits `expression as name, column, ...` into {name: expression}, and removes its comments.
         A regex finds the commas outside of parentheses and quotes, so the layout does not matter. It follows 32 levels of parentheses.
     -#}
     {%- set quoted = "'(?:[^'\\\\]|\\\\.)*'" ~ '|"(?:[^"\\\\]|\\\\.)*"' -%}
     {%- set in_parentheses = ('\\((?:[^()\'"]|' ~ quoted ~ '|') * 32 ~ '(?!)' ~ ')*\\)' * 32 -%}
-    {%- set sql = modules.re.sub('(' ~ quoted ~ ')|--.*', '\\1', select_list).strip().rstrip(',') -%}
+    {%- set sql = modules.re.sub('(' ~ quoted ~ ')|--.*|/[*](?s:.*?)[*]/', '\\1', select_list).strip().rstrip(',') -%}
     {%- set items = modules.re.findall('(?:[^,()\'"]|' ~ quoted ~ '|' ~ in_parentheses ~ ')+', sql) -%}
     {%- if items | join(',') != sql -%}
         {%- do exceptions.raise_compiler_error('A parenthesis, quote or comma is out of place in: ' ~ sql) -%}

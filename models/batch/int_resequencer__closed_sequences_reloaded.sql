@@ -3,7 +3,7 @@
 {%- set has_closed = current_batch().has_closed %}
 
 -- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__new_messages') }}
-{%- set reported = ref('int_resequencer__outcomes_and_actions') if feature_in_use('delivery_tracking') else none %}
+{%- set reported = ref('int_resequencer__outcomes_and_actions') if feature_in_use('delivery_tracking') or has_inputs() else none %}
 with ledger as (
 
     select * from {{ ledger_relation() }}

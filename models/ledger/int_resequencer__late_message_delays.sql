@@ -41,10 +41,24 @@ events as (
         epoch,
         arrival_moment,
         {{ original_arrival() }} as original_arrival,
-        {% set columns -%}
-        coalesce(reason = 'late', false) as is_late,
-        case when reason = 'late' then arrival_moment when {{ occupies_number() }} then release_moment end as at,
+        coalesce(reason = 'late', false){% if uses('filled_numbers') %} and not was_gap_filled{% endif %} as is_late,
         case
+            {%- if uses('claims') %}
+            when kind = 'claim' then arrival_moment
+            {%- endif %}
+            when reason = 'late' then arrival_moment
+            when {{ occupies_number() }} then release_moment
+        end as at,
+        case
+            {%- if uses('claims') %}
+            when kind = 'claim' and position is not null then struct(position, -arrival_moment.us as negated_release_us)
+            {%- endif %}
+            {%- if uses('session_windows') %}
+            when algorithm = 'sessions' and kind <> 'state' then null
+            {%- endif %}
+            {%- if uses('hold') %}
+            when kind = 'state' and holds_whole and extras.state.left_threshold is null then null
+            {%- endif %}
             when reason = 'late' then null
             when kind = 'state' then struct(position, -extras.state.threshold_released_us as negated_release_us)
             when
@@ -52,8 +66,6 @@ events as (
                 and is_ready and release_moment is not null
                 then struct(position, -release_moment.us as negated_release_us)
         end as release
-        {%- endset -%}
-        {{ with_feature_columns('releases', columns) }}
     from entries
 
 ),

@@ -71,7 +71,7 @@ unit_tests:
               ) as message,
               case when name <> 'fails' then from_json(case when name = 'closed' then '{"closed_us": 60}' else '{}' end, '{% raw %}{{ row_type('sequence_state') }}{% endraw %}') end as state,
               case when row_kind = 'gap' then from_json('{"range_start": 1, "range_end": 2, "state": "skipped"}', '{% raw %}{{ row_type('skipped_range') }}{% endraw %}') end as gap,
-              row_kind, back, position - back as stood_in_number, row_kind = 'message' as is_message, row_kind = 'message' and verdict = 'pending' as is_pending,
+              row_kind, distance_below, position - distance_below as stood_in_number, row_kind = 'message' as is_message, row_kind = 'message' and verdict = 'pending' as is_pending,
               row_kind in ('head', 'state', 'closed') as is_state, row_kind in ('message', 'left', 'claim', 'fill') as has_arrival
           from values
               ('open', 'message', 1, 'released', null, 1, 'message', null),
@@ -93,7 +93,7 @@ unit_tests:
               ('kept', 'message', 6, 'pending', 'suspended', null, 'message', null),
               ('fills', 'fill', 7, null, null, null, 'fill', null),
               ('fills', 'fill', 8, null, null, null, 'fill', null)
-              as row_kinds (name, kind, position, verdict, reason, place, row_kind, back)
+              as row_kinds (name, kind, position, verdict, reason, place, row_kind, distance_below)
     expect:
       format: csv
       rows: |

@@ -7,7 +7,7 @@ models:
     columns:
       - name: row_kind
         description: "The kind of row: message, stand_in, or a ledger disposition that is not a verdict."
-      - name: back
+      - name: distance_below
         description: Only with its feature. For a stand-in, how many positions it lies below its entry. Otherwise null.
       - name: stood_in_number
         description: Only with its feature. For a stand-in, the missing number that it replaces. Otherwise null.
@@ -64,7 +64,7 @@ unit_tests:
     expect:
       format: csv
       rows: |
-        sequence_id,position,row_kind,back,stood_in_number,is_pending,is_state,has_arrival
+        sequence_id,position,row_kind,distance_below,stood_in_number,is_pending,is_state,has_arrival
         open,1,message,,,false,false,true
         open,1,head,,,false,true,false
         open,1,state,,,false,true,false

@@ -5,14 +5,11 @@ with states as (
 
     select
         *,
-        {% set columns -%}
         array_sort(came_after_all) as came,
-        skipped as known_ranges,
-        threshold as passed_up_to,
-        'skipped' as new_range_state,
-        true as gaps_block
-        {%- endset -%}
-        {{ with_feature_columns('ranges', columns) }}
+        skipped{% if uses('filled_numbers') %} || {{ passed_filled_ranges() }}{% endif %} as known_ranges,
+        {{ 'greatest(threshold, given_up_to)' if uses('early_ends') else 'threshold' }} as passed_up_to,
+        {{ "if(max_stand_ins is null, 'skipped', 'stood_in')" if uses('stand_ins') else "'skipped'" }} as new_range_state,
+        {{ 'not holds_whole' if uses('hold') else 'true' }} as gaps_block
     from {{ ref('int_resequencer__sequence_states') }}
 
 ),

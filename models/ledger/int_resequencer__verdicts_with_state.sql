@@ -8,10 +8,11 @@ with verdicts as (
 
     select
         *,
-        {% set columns -%}
-        writes_state or kind <> 'message' or verdict in ('pending', 'failure') as needs_state
-        {%- endset -%}
-        {{ with_feature_columns('needs state', columns) }}
+        writes_state
+        {%- if uses('stand_ins') %}
+        or stand_ins > 0
+        {%- endif %}
+        or kind <> 'message' or verdict in ('pending', 'failure') as needs_state
     from {{ ref('int_resequencer__verdicts_with_gaps') }}
 
 ),
@@ -26,7 +27,16 @@ final as (
 
     select /*+ shuffle_hash(sequences) */
         verdicts.*,
-        {% set columns -%}
+        {%- if uses('claims') %}
+        sequences.ttl_us,
+        {%- endif %}
+        {%- if uses('filled_numbers') %}
+        sequences.came_after_all as came_now,
+        {%- endif %}
+        {%- if uses('ranked_keys') %}
+        case when sequences.is_ranked then sequences.top.key_value end as threshold_value,
+        case when sequences.is_ranked then coalesce(sequences.last_key_value, sequences.before_last_key_value) end as last_value,
+        {%- endif %}
         sequences.state,
         sequences.ranges,
         sequences.has_changed,
@@ -38,8 +48,6 @@ final as (
         sequences.is_descending,
         sequences.step,
         sequences.start_number
-        {%- endset -%}
-        {{ with_feature_columns('verdicts with state', columns) }}
     from verdicts
     left join sequences
         on

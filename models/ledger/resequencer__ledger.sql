@@ -51,7 +51,7 @@ with written as (
 
 ),
 
-{% if feature_in_use('delivery_tracking') %}
+{% if feature_in_use('delivery_tracking') or has_inputs() %}
 delivery_rows as (
 
     select * from {{ ref('int_resequencer__delivery_rows') }}
@@ -68,7 +68,7 @@ batch_rows as (
 final as (
 
     select * from written
-    {% if feature_in_use('delivery_tracking') -%}
+    {% if feature_in_use('delivery_tracking') or has_inputs() -%}
     union all
     select * from delivery_rows
     {% endif -%}

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('send_times')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#-
     Replaces the release time with the send time if deliveries or actions are tracked. Applies the end of a sequence to its

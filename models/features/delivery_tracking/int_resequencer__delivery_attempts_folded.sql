@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#-
     Replays the attempts and outcomes of each sent message (macro delivery_fold). All readers share one copy of the result, as in

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#- The ledger's facts about deliveries and actions (row attempt). A row is an event, or state that the next run needs. -#}
 {%- set of_message %}

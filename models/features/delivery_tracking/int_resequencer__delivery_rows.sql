@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {%- set due_at %}
     case

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('send_times')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 with courses as (
 

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#- Attaches outcomes and actions to the entries of the run. One shuffle brings together all rows of a sequence. -#}
 with ready as (

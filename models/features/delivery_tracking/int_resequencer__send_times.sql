@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#-
     Computes send times, ignoring the ends of sequences. Three kinds of messages can block a sequence for longer than their own

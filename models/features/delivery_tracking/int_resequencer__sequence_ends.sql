@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#-
     Finds the earliest end of each epoch. Actions and expiry have their own moments. A last failure with on_failure: terminate takes

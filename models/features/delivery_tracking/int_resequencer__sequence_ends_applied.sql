@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('send_times')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 {#- Applies the end of an epoch to its entries, and finds what blocks a ready message. -#}
 with courses as (

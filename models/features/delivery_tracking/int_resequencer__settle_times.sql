@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#-
     With acknowledgements, a message is sent once it is ready and all earlier messages are settled. A message is settled no earlier

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', meta={'store_rows': 'if_shared'}, enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#-
     Reads delivery outcomes and operator actions, and finds when each takes effect. Like an arrival, that is no earlier than the

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#-
     Matches each action to its sequence and each outcome to its message, or rejects it with a reason.

@@ -1,4 +1,4 @@
-{{ config(materialized='ephemeral', enabled=feature_enabled('send_times')) }}
+{{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking')) }}
 
 -- Finds the first message of a number that an operator has given up. was_met: one arrived in an earlier run.
 -- Such a number can still be carried after resequencer__actions has been removed, so this step does not depend on that setting.
