@@ -1,1 +1,1 @@
-"""An independent oracle for the ordering semantics: one event after another, no closed form, no SQL."""
+"""An independent oracle for the ordering rules. It handles one event at a time, with no closed form and no SQL."""

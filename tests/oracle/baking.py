@@ -1,4 +1,4 @@
-"""Bake timers, and the keys of which only the order is known (QBroker's baking and static mode, claims)."""
+"""Bake timers, and keys that are sorted but not contiguous (QBroker's baking mode, static mode and claims)."""
 
 from abc import abstractmethod
 from dataclasses import dataclass, field
@@ -14,23 +14,23 @@ class BakingBuffer(Buffer):
     @property
     @abstractmethod
     def bake_time_us(self) -> int | None:
-        """How long the reference message is baked; None is for ever."""
+        """How long the reference message bakes. None means forever."""
 
     @property
     @abstractmethod
     def unbaked(self) -> list[Message]:
-        """The held messages whose turn has not come."""
+        """The held messages that are not ready."""
 
     @abstractmethod
     def bake(self, up_to: int, now_us: int) -> None:
-        """A message has baked: it is the turn of everything held up to its number."""
+        """A message has baked, so every held message up to its number becomes ready."""
 
     def fire_timers(self, until_us: int) -> None:
-        """Fire the bake timers due until then, one moment after the other (the specification's BakeTime).
+        """Fires the bake timers that are due by ``until_us``, in time order (the specification's BakeTime).
 
-        The reference message is the held one that arrived earliest: its timer is the next one due. When it
-        fires, the highest key among the fully baked messages becomes the threshold, and everything held up
-        to it leaves in ascending order, equal keys in the order they came.
+        The reference message is the held message that arrived first, so its timer is due next. When it fires,
+        the highest key among the fully baked messages becomes the threshold. All held messages up to that key
+        are released in ascending order, and equal keys in arrival order.
         """
         while self.bake_time_us is not None and self.unbaked:
             bake_time_us = self.bake_time_us
@@ -44,7 +44,7 @@ class BakingBuffer(Buffer):
 
 @dataclass
 class OrderedBuffer(BakingBuffer):
-    """Keys know only their order."""
+    """Keys can be compared, but there is no next expected key."""
 
     identities_at_threshold: set[str] = field(default_factory=set)
     claimed_up_to: int | None = None
@@ -52,7 +52,7 @@ class OrderedBuffer(BakingBuffer):
 
     @property
     def bake_time_us(self) -> int | None:
-        """No bake time is static mode, ``T = 0``."""
+        """A ruleset without a bake time is in static mode, ``T = 0``."""
         return self.ruleset.bake_time_us or 0
 
     @property
@@ -60,12 +60,12 @@ class OrderedBuffer(BakingBuffer):
         return self.held
 
     def bake(self, up_to: int, now_us: int) -> None:
-        for message in sorted(self.held, key=lambda m: m.place_in_line):
+        for message in sorted(self.held, key=lambda m: m.release_order):
             if message.number <= up_to:
                 self.release(message, now_us)
 
-    def refusal(self, message: Message) -> tuple[Outcome, Reason] | None:
-        """Every key is good: start and step speak of numbers that follow each other."""
+    def rejection(self, message: Message) -> tuple[Outcome, Reason] | None:
+        """Every key is valid. ``start`` and ``step`` apply only to contiguous numbers."""
         return None
 
     def declared_lasts(self, message: Message) -> set[int]:
@@ -73,7 +73,7 @@ class OrderedBuffer(BakingBuffer):
         return {message.number} if message.arrival.is_last else set()
 
     def is_claimed(self, message: Message) -> bool:
-        """For ``time_to_live`` from the latest claim of its id on; not at the moment it ends."""
+        """An id is claimed for ``time_to_live`` after its latest claim. The end of that period is excluded."""
         claimed_us = self.claimed_at_us.get(message.arrival.identity or "")
         time_to_live_us = self.ruleset.time_to_live_us
         return (
@@ -83,9 +83,9 @@ class OrderedBuffer(BakingBuffer):
         )
 
     def accept_claim(self, claim: Claim, now_us: int) -> None:
-        """What is held up to the claim's key is claimed, and its key is the threshold, if it is a higher one.
+        """Claims all held messages up to the claim's key, and raises the threshold to that key if it is higher.
 
-        A claim whose key is none counts for its id only, one without an id for its key only.
+        A claim with an invalid key applies only to its id. A claim without an id applies only to its key.
         """
         if self.ruleset.time_to_live_us is None:
             super().accept_claim(claim, now_us)
@@ -97,44 +97,46 @@ class OrderedBuffer(BakingBuffer):
         self.claims.append((now_us, number))
         for message in [held for held in self.held if held.number <= number]:
             self.held.remove(message)
-            self.settle(message, "bypass", "claimed")
+            self.reject(message, "bypass", "claimed")
         if self.claimed_up_to is None or number > self.claimed_up_to:
             self.claimed_up_to = number
         self.raise_threshold(number, now_us)
 
     def judge(self, message: Message) -> None:
-        """Late, duplicate, released at once at the threshold, else held.
+        """A message is late, a duplicate, released at once, or held.
 
-        * Below the threshold: ``late``, also a repeat.
-        * The same key and message id again is a ``duplicate`` while the first is held, or was released and
-          is at the threshold. One bypassed there (static mode, claimed) is not "at the threshold": late, or released.
-        * An equal key is released at once; in static mode only a strictly greater one is, so it is ``late``.
+        * A message below the threshold is ``late``, even if it is a second copy.
+        * A second copy of a key and message id is a ``duplicate`` while the first is held, or was released
+          and is at the threshold. If the first was bypassed there (static mode, or claimed), the second is
+          late or released.
+        * A key equal to the threshold is released at once. Static mode requires a greater key, so there it is
+          ``late``.
         """
         number = message.number
         identity = self.identity_of(message)
         if self.threshold is not None and number < self.threshold:
-            self.settle(message, "bypass", "late")
+            self.reject(message, "bypass", "late")
         elif number == self.threshold:
             if identity in self.identities_at_threshold:
-                self.settle(message, "bypass", "duplicate")
+                self.reject(message, "bypass", "duplicate")
             elif self.bake_time_us == 0:
-                self.settle(message, "bypass", "late")
+                self.reject(message, "bypass", "late")
             else:
                 self.release(message, message.effective_us)
         elif any(held.number == number and self.identity_of(held) == identity for held in self.held):
-            self.settle(message, "bypass", "duplicate")
+            self.reject(message, "bypass", "duplicate")
         else:
             self.held.append(message)
 
-    def give_turn(self, message: Message, now_us: int) -> None:
-        """Equal keys leave together: one that equals the threshold is not held."""
+    def force_release(self, message: Message, now_us: int) -> None:
+        """Equal keys are released together, because a key equal to the threshold is never held."""
         self.bake(message.number, now_us)
 
     def forget(self, message: Message) -> None:
-        """Nothing but the buffer knew of it."""
+        """Only ``held`` records the message, so there is nothing to forget."""
 
     def release(self, message: Message, now_us: int) -> None:
-        """Remember which messages stand at the threshold."""
+        """Also records which messages are at the threshold."""
         super().release(message, now_us)
         self.identities_at_threshold.add(self.identity_of(message))
 
@@ -143,10 +145,10 @@ class OrderedBuffer(BakingBuffer):
             self.identities_at_threshold.clear()
         super().raise_threshold(number, now_us)
 
-    def left_threshold(self, clock_us: int) -> int | None:
-        """A claim is a threshold as well: nothing at or below it is still held."""
-        left = super().left_threshold(clock_us)
-        marks = [mark for mark in (left, self.claimed_up_to) if mark is not None]
+    def published_threshold(self, clock_us: int) -> int | None:
+        """A claim also sets the threshold: no message at or below its key is still held."""
+        released = super().published_threshold(clock_us)
+        marks = [mark for mark in (released, self.claimed_up_to) if mark is not None]
         return max(marks, default=None)
 
     def pending_verdict(self, clock_us: int) -> Verdict:

@@ -1,4 +1,4 @@
-"""What all ways of ordering share: held messages, timers, threshold, last number, what a run publishes."""
+"""The rules that all algorithms share: held messages, timers, the threshold, the last number and snapshots."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterable
@@ -22,8 +22,8 @@ from .contract import (
 from .numbering import Numbering, numbering_of
 
 
-class NoRoomError(Exception):
-    """``on_overflow: fail``: the run stops, and nothing of it is written."""
+class BufferOverflowError(Exception):
+    """``on_overflow: fail``: the run stops and writes nothing."""
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,7 @@ class Landed:
     """The event order that defines "before" everywhere."""
 
     precedes_timers: bool = False
-    """Whether it comes just before the timers of its moment, as a candidate whose wait has ended does."""
+    """Whether it is judged just before the timers due at its time. This applies to a candidate whose wait has ended."""
 
     counts: bool = True
     """Whether later numbers are compared with it."""
@@ -45,7 +45,7 @@ class Landed:
 
 @dataclass(frozen=True)
 class Message:
-    """A message that has come, and the number it is ordered by."""
+    """A message that has arrived, with the number it is ordered by."""
 
     position: int
     effective_us: int
@@ -53,35 +53,40 @@ class Message:
     number: int
     event_order: Moment
     baking_since_us: int
-    """Since when its number bakes: since it came, or since the first came whose place it has taken."""
+    """When its number began to bake: at its own arrival, or at that of the first copy if it replaced one."""
 
     @property
-    def place_in_line(self) -> tuple[int, Moment]:
+    def release_order(self) -> tuple[int, Moment]:
         """The release order: by number, and equal numbers in order of arrival."""
         return self.number, self.event_order
 
 
 @dataclass(frozen=True)
 class Release:
-    """A message, or what stands in for one, that has had its turn.
+    """The release of a message or a stand-in.
 
-    ``due_us`` is when its turn came, ``leaves_us`` when it leaves: the same, but for a heartbeat.
+    ``due_us`` is when it became ready, and ``released_us`` is when it is released. They differ only with a
+    heartbeat.
     """
 
     position: int | None
     number: int
     due_us: int
-    leaves_us: int
+    released_us: int
     release_position: int
 
 
 @dataclass
 class Buffer(ABC):
-    """The events of one sequence. A run is: arrivals, each after the timers due by then; timers; room; a snapshot."""
+    """The state of one sequence.
+
+    A run judges each arrival after the timers due by then. It then fires the remaining timers, enforces
+    ``session_size`` and takes a snapshot.
+    """
 
     ruleset: Ruleset
     held: list[Message] = field(default_factory=list)
-    settled: dict[int, Verdict] = field(default_factory=dict)
+    final_verdicts: dict[int, Verdict] = field(default_factory=dict)
     releases: list[Release] = field(default_factory=list)
     judged: dict[int, Message] = field(default_factory=dict)
     claims: list[tuple[int, int]] = field(default_factory=list)
@@ -96,19 +101,19 @@ class Buffer(ABC):
     earliest_us: int | None = None
     closed_by: Literal["completion", "expiration", "restart"] = "completion"
     highest: int | None = None
-    begun_again_us: int | None = None
+    restarted_us: int | None = None
 
     def __post_init__(self) -> None:
         self.numbering: Numbering = numbering_of(self.ruleset)
 
-    # -- what differs from one way of ordering to the next
+    # -- rules that differ between algorithms
 
     @abstractmethod
     def fire_timers(self, until_us: int) -> None:
-        """Let everything happen that falls due by then, one moment after the other."""
+        """Fires all timers that are due by ``until_us``, in time order."""
 
     @abstractmethod
-    def refusal(self, message: Message) -> tuple[Outcome, Reason] | None:
+    def rejection(self, message: Message) -> tuple[Outcome, Reason] | None:
         """The verdict of a message whose key alone rules it out."""
 
     @abstractmethod
@@ -117,11 +122,11 @@ class Buffer(ABC):
 
     @abstractmethod
     def judge(self, message: Message) -> None:
-        """Hold, release or bypass a message that belongs to the sequence."""
+        """Holds, releases or bypasses an eligible message."""
 
     @abstractmethod
-    def give_turn(self, message: Message, now_us: int) -> None:
-        """It is this message's turn, whatever is missing below it, and that of those that followed it."""
+    def force_release(self, message: Message, now_us: int) -> None:
+        """Releases a message despite any gap below it, along with the messages that waited only for it."""
 
     @abstractmethod
     def pending_verdict(self, clock_us: int) -> Verdict:
@@ -129,20 +134,20 @@ class Buffer(ABC):
 
     @abstractmethod
     def forget(self, message: Message) -> None:
-        """A message is turned away for want of room: as if it had not come."""
+        """Treats a message that overflowed or was dropped as if it had never arrived."""
 
     @property
     def waiting(self) -> list[Message]:
-        """The held messages whose turn has not come."""
+        """The held messages that are not ready."""
         return self.held
 
     def begin_at(self, number: int) -> None:
-        """Expect this number first, whatever the ruleset says."""
-        raise ValueError("only numbers that follow each other begin at one")
+        """Expects this number first, regardless of the ruleset's ``start``."""
+        raise ValueError("only contiguous numbers have a start")
 
-    def give_way(self, now_us: int) -> None:
+    def close_for_restart(self, now_us: int) -> None:
         """The sender restarts: held messages are released, or fail."""
-        self.begun_again_us, self.closed_by = now_us, "restart"
+        self.restarted_us, self.closed_by = now_us, "restart"
 
     def is_too_far_ahead(self, message: Message) -> bool:
         """Whether a message is beyond ``max_gap``."""
@@ -153,55 +158,57 @@ class Buffer(ABC):
         return False
 
     def accept_claim(self, claim: Claim, now_us: int) -> None:
-        """A claim comes: a mark in the line."""
-        raise ValueError("nothing claims in this mode")
+        """Applies a claim, which marks a point in the key order."""
+        raise ValueError("this mode does not support claims")
 
     def next_expected(self, threshold: int | None) -> int | None:
-        """The number expected after a threshold, where numbers are known to be contiguous."""
+        """The number expected after a threshold, if numbers are contiguous."""
         return None
 
     def is_suspended(self, clock_us: int) -> bool:
-        """Whether what is held waits for somebody to decide about a gap."""
+        """Whether the held messages wait for an operator to resolve a gap."""
         return False
 
     def missing_ranges(self, threshold: int | None) -> tuple[MissingRange, ...]:
-        """The numbers that never came; ``threshold`` is the highest that has left."""
+        """The numbers that never arrived. ``threshold`` is the highest released number."""
         return ()
 
     # -- events
 
     def change_bake_time(self, bake_time_us: int, from_us: int | None) -> None:
-        """From now on timers run for another time; what has run that long already is due now."""
+        """Changes the bake time. A timer that has already run for the new duration is due at ``from_us``."""
         self.ruleset = replace(self.ruleset, bake_time_us=bake_time_us)
         self.earliest_us = from_us
 
     def accept(self, landed: Landed) -> None:
-        """Judge one arrival at its effective arrival.
+        """Judges one message or claim at its effective arrival.
 
-        * Timers due at or before it fire first: an arrival at the very moment a higher key is baked is
-          late (``late(k)`` holds for ``a >= T + ...``), a claim at the moment its message is baked
-          comes too late for it, a message at the moment a session ends begins another. With ``T = 0`` a message's own
-          timer is due at once, so it fires before the next arrival and ties in ``a`` are judged by ingest position.
-        * Order of judgement: invalid key, before start, claimed, last conflict, after last, duplicate, late.
-          A message that is refused at one step takes no part in the later ones: one with an invalid key or
-          before the start declares no last number, one in conflict neither holds its number nor starts a
+        * Timers due at or before that time fire first. So a message is late if a higher key bakes at the same
+          time (``late(k)`` holds for ``a >= T + ...``). A claim misses a message that bakes at the same time.
+          A message that arrives as a session ends starts the next session.
+        * With ``T = 0``, a message's own timer fires before the next arrival. So ties in ``a`` are judged by
+          ingest position.
+        * The checks run in this order: invalid key, before start, claimed, last conflict, after last,
+          duplicate, late.
+        * A message that fails one check takes no part in the later ones. With an invalid key, or before the
+          start, it declares no last number. With a last conflict, it neither occupies its number nor starts a
           timer.
-        * The first last flag or total to arrive wins, whatever becomes of the message that brought it: a
-          duplicate, a late or claimed one, or one that is itself above the last it declares.
+        * The first last flag or total to arrive wins, even if its message is a duplicate, late, claimed, or
+          above the last number that it declares.
         """
         self.fire_timers(landed.effective_us - (1 if landed.precedes_timers else 0))
         if isinstance(landed.arrival, Claim):
             self.accept_claim(landed.arrival, landed.effective_us)
-            nameless = Verdict("failure", "missing_key", landed.effective_us)
-            self.settled[landed.position] = (
-                nameless if landed.arrival.identity is None else Verdict("nohit", None, None)
+            missing_id = Verdict("failure", "missing_key", landed.effective_us)
+            self.final_verdicts[landed.position] = (
+                missing_id if landed.arrival.identity is None else Verdict("nohit", None, None)
             )
             return
         message = self.message_of(landed)
         self.judged[message.position] = message
-        refused = self.refusal(message)
-        if refused is not None:
-            self.settle(message, *refused)
+        rejected = self.rejection(message)
+        if rejected is not None:
+            self.reject(message, *rejected)
             return
         declared = self.declared_lasts(message)
         known = set() if self.last_number is None else {self.last_number}
@@ -210,13 +217,13 @@ class Buffer(ABC):
         if declared and not known and not contradicts and not too_far_ahead:
             self.declare_last(declared.pop(), message.effective_us)
         if self.is_claimed(message):
-            self.settle(message, "bypass", "claimed")
+            self.reject(message, "bypass", "claimed")
         elif contradicts:
-            self.settle(message, "failure", "last_conflict")
-        elif self.is_behind_end(message):
-            self.settle(message, "bypass", "after_last")
+            self.reject(message, "failure", "last_conflict")
+        elif self.is_after_end(message):
+            self.reject(message, "bypass", "after_last")
         elif too_far_ahead:
-            self.settle(message, "bypass", "too_far_ahead")
+            self.reject(message, "bypass", "too_far_ahead")
         else:
             reach = self.reach(message)
             if landed.counts:
@@ -227,12 +234,12 @@ class Buffer(ABC):
             self.accepted.append(message)
             self.judge(message)
 
-    def is_behind_end(self, message: Message) -> bool:
-        """Whether nothing is to come any more where the message stands."""
+    def is_after_end(self, message: Message) -> bool:
+        """Whether the message lies beyond the end of its sequence."""
         return self.last_number is not None and self.reach(message) > self.last_number
 
     def reach(self, message: Message) -> int:
-        """The highest number that a message stands for: its own, unless it covers several."""
+        """The highest number that a message covers. This is its own number, unless it spans several."""
         return message.number
 
     def message_of(self, landed: Landed) -> Message:
@@ -254,23 +261,24 @@ class Buffer(ABC):
         return identity if self.ruleset.duplicates == "bypass" else f"{identity} {message.position}"
 
     def declare_last(self, last_number: int, now_us: int) -> None:
-        """Remember the last number; held messages above it become ``after_last`` at this moment.
+        """Records the last number. Held messages above it are bypassed as ``after_last``.
 
-        They leave the buffer together with their timers, so they no longer bake anything below them; what
-        was released before stays released. Their ``bypassed_at`` is their own effective arrival.
+        Their timers are cancelled, so they no longer bake lower numbers. Their ``bypassed_at`` is their own
+        effective arrival. Released messages stay released.
         """
         self.last_number = last_number
         self.last_declared_us = now_us
         self.highest = None if self.highest is None else min(self.highest, last_number)
         for message in [held for held in self.held if self.reach(held) > last_number]:
             self.held.remove(message)
-            self.settle(message, "bypass", "after_last")
+            self.reject(message, "bypass", "after_last")
 
     def drop(self, drop: Drop, now_us: int) -> bool:
-        """Held messages are thrown away; what was skipped or late before stands, and their numbers may come again.
+        """Drops the waiting messages in a range. Returns whether there were any.
 
-        What is due by then leaves first. Held is what waits for its turn: of what only waits for a tick, or for the rest of
-        its sequence, the turn has come. They are no longer the highest that came.
+        Timers that are due fire first. A ready message is not dropped, even if it still waits for a heartbeat
+        or for the rest of its sequence. Skipped ranges and late verdicts do not change. A dropped number may
+        arrive again, and no longer counts as the highest received.
         """
         self.fire_timers(now_us)
         numbers = sorted(map(self.numbering.published, (drop.from_number, drop.to_number)))
@@ -278,27 +286,27 @@ class Buffer(ABC):
         for message in dropped:
             self.held.remove(message)
             self.forget(message)
-            self.settled[message.position] = Verdict("failure", "dropped", now_us)
-        refusals = ("dropped", "duplicate", "conflicting_duplicate", "replaced", "overflow")
+            self.final_verdicts[message.position] = Verdict("failure", "dropped", now_us)
+        rejections = ("dropped", "duplicate", "conflicting_duplicate", "replaced", "overflow")
         if dropped:
             self.highest_received = max(
                 (
                     self.reach(message)
                     for message in self.accepted
-                    if message.position not in self.settled
-                    or self.settled[message.position].reason not in refusals
+                    if message.position not in self.final_verdicts
+                    or self.final_verdicts[message.position].reason not in rejections
                 ),
                 default=None,
             )
         return bool(dropped)
 
-    def make_room(self, clock_us: int) -> None:
-        """``session_size``: what is held at the end of a run, and more than there is room for, goes.
+    def enforce_session_size(self, clock_us: int) -> None:
+        """Enforces ``session_size`` on the messages that are held at the end of a run.
 
-        * ``release``: the lowest have their turn, at the run's clock, until the rest fits. That is a turn like any other:
-          what waited for nothing but these leaves with them.
-        * ``bypass``: the newest of those that came in this run, that is, that were judged in it: a message beyond
-          the clock has not come yet.
+        * ``release``: the lowest are released at the run's clock until the rest fit. As in any release,
+          messages that waited only for them are released too.
+        * ``bypass``: the newest messages that this run judged are bypassed. A message after the clock has not
+          been judged yet.
         """
         size = self.ruleset.session_size
         newcomers = sorted(
@@ -308,99 +316,103 @@ class Buffer(ABC):
         if size is None:
             return
         if self.ruleset.on_overflow == "fail" and len(self.held) > size:
-            raise NoRoomError(f"session_size is {size}, but {len(self.held)} messages would be held")
+            raise BufferOverflowError(f"session_size is {size}, but {len(self.held)} messages would be held")
         while len(self.held) > size and self.ruleset.on_overflow == "release":
-            self.give_turn(min(self.held, key=lambda m: m.place_in_line), clock_us)
+            self.force_release(min(self.held, key=lambda m: m.release_order), clock_us)
         while len(self.held) > size and newcomers:
             message = newcomers.pop()
             self.held.remove(message)
             self.forget(message)
-            self.settle(message, "bypass", "overflow")
+            self.reject(message, "bypass", "overflow")
 
-    # -- outcomes
+    # -- verdicts
 
-    def settle(self, message: Message, outcome: Outcome, reason: Reason) -> None:
-        """Record a bypass or a failure; its time is the effective arrival.
+    def reject(self, message: Message, outcome: Outcome, reason: Reason) -> None:
+        """Records a bypass or a failure at the message's effective arrival.
 
-        ``late_by`` counts from the moment the threshold took its present value: an equal key released at
-        once later on does not renew it. That is when the
-        threshold was due, whatever the heartbeat; where nothing has left (``hold``), nothing can be said.
+        ``late_by`` counts from when the threshold reached its current value, ignoring the heartbeat. A later
+        release of an equal key does not reset it. It is None if nothing has been released (``hold``).
         """
         late_by_us = None
         if reason == "late" and self.threshold_due_us is not None:
             late_by_us = message.effective_us - self.threshold_due_us
-        self.settled[message.position] = Verdict(outcome, reason, message.effective_us, late_by_us=late_by_us)
+        self.final_verdicts[message.position] = Verdict(
+            outcome, reason, message.effective_us, late_by_us=late_by_us
+        )
 
     def release(self, message: Message, now_us: int) -> None:
-        """Release a message."""
+        """Releases a message and raises the threshold."""
         if message in self.held:
             self.held.remove(message)
-        self.leave(message.position, self.reach(message), now_us)
+        self.record_release(message.position, self.reach(message), now_us)
         self.raise_threshold(self.reach(message), now_us)
 
-    def leave(self, position: int | None, number: int, now_us: int) -> None:
-        """Give the next place in the order of release; it is left at the next tick of the heartbeat."""
+    def record_release(self, position: int | None, number: int, now_us: int) -> None:
+        """Assigns the next release position. The release takes effect at the next tick of the heartbeat."""
         self.releases.append(Release(position, number, now_us, self.tick(now_us), len(self.releases) + 1))
 
     def tick(self, now_us: int) -> int:
-        """The next tick of the heartbeat, or this moment."""
+        """Rounds a time up to a tick of the heartbeat, if there is one."""
         tick_us = self.ruleset.heartbeat_us or 1
         return -(-now_us // tick_us) * tick_us
 
     def raise_threshold(self, number: int, now_us: int) -> None:
-        """What is not above the threshold cannot be released in order any more."""
+        """Raises the threshold. Only numbers above it can still be released in order."""
         if self.threshold is None or number > self.threshold:
             self.threshold = number
             self.threshold_due_us = now_us
 
-    # -- what is published
+    # -- published state
 
-    def left_threshold(self, clock_us: int) -> int | None:
-        """The highest number that has left."""
-        return max((r.number for r in self.releases if r.leaves_us <= clock_us), default=None)
+    def published_threshold(self, clock_us: int) -> int | None:
+        """The highest number released by the clock."""
+        return max((r.number for r in self.releases if r.released_us <= clock_us), default=None)
 
     def closed_at_us(self, clock_us: int) -> int | None:
-        """Closed by completion: the last number or a higher one has left, and the last is known; the later of both.
+        """A sequence completes once its last number is known, and that number or a higher one has been released.
 
-        A sequence whose last number lies before its first has nothing to wait for. A claim of the last number does as
-        well, at its tick. What is closed stays so, also where an equal key follows.
+        If the last number is below the first, there is nothing to wait for. A claim of the last number also
+        completes the sequence, at its tick. A closed sequence stays closed, even if an equal key arrives
+        later.
         """
-        if self.begun_again_us is not None:
-            return self.begun_again_us if self.begun_again_us <= clock_us else None
+        if self.restarted_us is not None:
+            return self.restarted_us if self.restarted_us <= clock_us else None
         if self.last_number is None:
             return None
-        turns = [release.leaves_us for release in self.releases if release.number >= self.last_number]
-        turns += [self.tick(at_us) for at_us, number in self.claims if number >= self.last_number]
-        if self.whole_at_us is not None and not turns:
-            turns.append(self.whole_at_us)
+        completion_times = [
+            release.released_us for release in self.releases if release.number >= self.last_number
+        ]
+        completion_times += [self.tick(at_us) for at_us, number in self.claims if number >= self.last_number]
+        if self.whole_at_us is not None and not completion_times:
+            completion_times.append(self.whole_at_us)
         first = self.next_expected(None)
         if first is not None and first > self.last_number:
-            turns.append(self.last_declared_us)
-        closed_us = max(min(turns), self.last_declared_us) if turns else None
+            completion_times.append(self.last_declared_us)
+        closed_us = max(min(completion_times), self.last_declared_us) if completion_times else None
         return closed_us if closed_us is not None and closed_us <= clock_us else None
 
     def snapshot(self, clock_us: int, landed: Iterable[Landed]) -> Snapshot:
-        """The published state after a run: what has left by its clock, and what has not.
+        """The published state at a run's clock.
 
-        A heartbeat changes no verdict, so all that is decided stands; but nothing has left before its tick.
+        A heartbeat changes no decision, but a ready message stays pending until its tick.
         """
-        verdicts = dict(self.settled)
+        verdicts = dict(self.final_verdicts)
         for message in self.held:
             verdicts[message.position] = self.pending_verdict(clock_us)
         stand_ins: list[StandIn] = []
         for release in self.releases:
-            has_left = release.leaves_us <= clock_us
+            is_released = release.released_us <= clock_us
             if release.position is not None:
                 verdicts[release.position] = (
-                    Verdict("released", None, release.leaves_us, release.release_position)
-                    if has_left
+                    Verdict("released", None, release.released_us, release.release_position)
+                    if is_released
                     else Verdict("pending", "baking", None)
                 )
-            elif has_left:
+            elif is_released:
                 number = self.numbering.published(release.number)
-                stand_ins.append(StandIn(number, release.leaves_us, release.release_position))
+                stand_ins.append(StandIn(number, release.released_us, release.release_position))
         after_clock = Verdict("pending", "after_clock", None)
-        threshold = self.left_threshold(clock_us)
+        threshold = self.published_threshold(clock_us)
         closed_at_us = self.closed_at_us(clock_us)
         status: SequenceStatus = (
             "closed" if closed_at_us is not None else "suspended" if self.is_suspended(clock_us) else "open"

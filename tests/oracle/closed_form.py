@@ -1,8 +1,8 @@
 """The ordering rules as closed formulas, computed naively: each formula scans all messages, with no state.
 
-It shares nothing with the simulator but the types of the input and the verdict. ``Readings`` says how to
-read the places where the formula's text and the semantics' text differ; the defaults are the readings that
-agree with the simulator, and each literal one is a known class of disagreement (``test_closed_form.py``).
+This module shares only the input and verdict types with the simulator. ``Readings`` selects an interpretation
+where the formulas and the written rules differ. The defaults agree with the simulator. Each literal reading
+causes a known kind of disagreement (``test_closed_form.py``).
 """
 
 from collections.abc import Sequence
@@ -16,15 +16,15 @@ INFINITY = float("inf")
 
 @dataclass(frozen=True)
 class Readings:
-    """How to read the closed form where it is silent.
+    """How to interpret the closed form in cases that it does not address.
 
-    * ``static_equal_is_late``: other key types with ``T = 0``: an equal key before it makes a message late
-      (the text: "strictly greater than all before it ... equal too"). Literally ``k_j > k``.
-    * ``conflict_in_event_order``: the first of a repeated number is unreleased where nothing before the
-      repeat, by effective arrival and position, released it. Literally: its release time is later than the
-      repeat's effective arrival.
-    * ``cut_numbers_do_not_bake``: messages that became ``after_last`` while they were held count for nobody
-      any more. Literally every message that arrived in its turn is in the minimum.
+    * ``static_equal_is_late``: for sorted keys with ``T = 0``, an earlier equal key makes a message late (the
+      rule is "strictly greater than all before it ... equal too"). The literal reading is ``k_j > k``.
+    * ``conflict_in_event_order``: the first copy of a number is unreleased if no event before the duplicate
+      released it. Events are ordered by effective arrival and position. The literal reading is that its
+      release time is later than the duplicate's effective arrival.
+    * ``cut_numbers_do_not_bake``: a held message that becomes ``after_last`` no longer affects other
+      messages. In the literal reading, the minimum includes every message that was eligible when it arrived.
     """
 
     static_equal_is_late: bool = True
@@ -56,7 +56,7 @@ def evaluate(
     clock_us: int,
     readings: Readings | None = None,
 ) -> list[Verdict]:
-    """The verdict of each message at the clock, given the moment at which each came."""
+    """The verdict of each message at the clock, given its arrival moment."""
     every = [
         Item(index, moment, arrival)
         for index, (arrival, moment) in enumerate(zip(arrivals, moments, strict=True))
@@ -104,12 +104,12 @@ class _Decision:
             if self.numbered and total is not None and ruleset.start != "auto":
                 by_total = ruleset.start + (total - 1) * ruleset.step
                 by_total = by_total if by_total < 2**63 else None
-            said = {number for number in (by_flag, by_total, last) if number is not None}
-            if len(said) > 1 and (by_flag is not None or by_total is not None):
+            declared = {number for number in (by_flag, by_total, last) if number is not None}
+            if len(declared) > 1 and (by_flag is not None or by_total is not None):
                 self.settled[item.index] = Verdict("failure", "last_conflict", item.at)
                 continue
-            if last is None and said:
-                last = said.pop()
+            if last is None and declared:
+                last = declared.pop()
                 prefix = _Decision(ruleset, self.items[:place], item.at, self.readings).verdicts()
                 for earlier in passed:
                     if earlier.key > last and prefix[earlier.index].outcome == "pending":
@@ -140,7 +140,7 @@ class _Decision:
         return self.bake + min(other.at for other in self.counted if other.key >= key)
 
     def is_first(self, item: Item) -> bool:
-        """First-arrived, by number, or elsewhere by key and message id."""
+        """Whether it is the first copy of its number or, for sorted keys, of its key and message id."""
         return not any(
             other.key == item.key
             and other.order < item.order
@@ -149,7 +149,7 @@ class _Decision:
         )
 
     def releases(self) -> dict[int, float]:
-        """release(k) of every not-late, first-arrived message, by index."""
+        """release(k) of every first copy that is not late, by index."""
         members = [item for item in self.screened if self.is_first(item) and not self.is_late(item)]
         if not self.numbered:
             return {item.index: max(self.baked_at(item.key), item.at) for item in members}
@@ -191,27 +191,27 @@ class _Decision:
         return result
 
     def bypass(self, item: Item, releases: dict[int, float]) -> Verdict:
-        """Duplicate or late; in that order for numbers, where a late number has come as well."""
+        """Chooses between duplicate and late. For contiguous numbers, even a copy of a late message is a duplicate."""
         if self.numbered and not self.is_first(item):
             first = next(other for other in self.screened if other.key == item.key)
             unreleased = first.index in releases and self.is_unreleased(first, item, releases)
             conflicting = unreleased and first.arrival.body != item.arrival.body
             return Verdict("bypass", "conflicting_duplicate" if conflicting else "duplicate", item.at)
-        if not self.numbered and self.repeats_one_in_force(item, releases):
+        if not self.numbered and self.duplicates_current_copy(item, releases):
             return Verdict("bypass", "duplicate", item.at)
         threshold_time = self.threshold_time(item)
         late_by_us = None if threshold_time is None else item.at - threshold_time
         return Verdict("bypass", "late", item.at, late_by_us=late_by_us)
 
-    def is_unreleased(self, first: Item, repeat: Item, releases: dict[int, float]) -> bool:
+    def is_unreleased(self, first: Item, duplicate: Item, releases: dict[int, float]) -> bool:
         if not self.readings.conflict_in_event_order:
-            return releases[first.index] > repeat.at
-        place = self.items.index(repeat)
-        prefix = _Decision(self.ruleset, self.items[:place], repeat.at, self.readings).verdicts()
+            return releases[first.index] > duplicate.at
+        place = self.items.index(duplicate)
+        prefix = _Decision(self.ruleset, self.items[:place], duplicate.at, self.readings).verdicts()
         return prefix[first.index].outcome == "pending"
 
-    def repeats_one_in_force(self, item: Item, releases: dict[int, float]) -> bool:
-        """The same key and id, held or at the threshold: no higher key has become the threshold yet."""
+    def duplicates_current_copy(self, item: Item, releases: dict[int, float]) -> bool:
+        """Whether an earlier copy of this key and id is held, or is still at the threshold."""
         passed_by = any(
             other.key > item.key and other.order < item.order and item.at >= self.bake + other.at
             for other in self.counted
@@ -225,9 +225,10 @@ class _Decision:
         )
 
     def threshold_time(self, item: Item) -> int | None:
-        """When the highest key released before this message's judgement was first released.
+        """The first release time of the highest key that was released before this message was judged.
 
-        None only under the literal reading, where a message that left the buffer can still make one late.
+        It is None only in the literal reading, where a message removed from the buffer can still make another
+        late.
         """
         place = self.items.index(item)
         prefix = _Decision(self.ruleset, self.items[:place], item.at, self.readings).verdicts()
@@ -243,11 +244,12 @@ class _Decision:
 def evaluate_sliding_sessions(
     ruleset: Ruleset, arrivals: Sequence[Arrival], moments: Sequence[Moment], clock_us: int
 ) -> list[Verdict]:
-    """The verdict of each message of sliding sessions at the clock.
+    """The verdict of each message at the clock, for sliding sessions.
 
-    A session begins with a message at least ``session_timeout`` after the one before it; it ends so long after its last
-    one. All that leaves does so at the end of its session, by session, key and order of arrival. A tumbling session
-    has no such form: where one begins depends on where the last one began.
+    A message starts a session if it arrives at least ``session_timeout`` after the previous one. The session
+    ends ``session_timeout`` after its last message. Messages are released when their session ends, ordered by
+    session, key and arrival. Tumbling sessions have no closed form, because each start depends on the
+    previous start.
     """
     timeout_us = ruleset.session_timeout_us or 0
     sign = -1 if ruleset.order == "descending" else 1
@@ -262,7 +264,7 @@ def evaluate_sliding_sessions(
         if place == 0 or item.at - reached[place - 1].at >= timeout_us
     ]
     verdicts = {item.index: Verdict("pending", "after_clock", None) for item in every}
-    leaving: list[tuple[int, int, Moment]] = []
+    releases: list[tuple[int, int, Moment]] = []
     for begin, end in pairwise([*begins, len(reached)]):
         session = reached[begin:end]
         ends_us = session[-1].at + timeout_us
@@ -276,7 +278,7 @@ def evaluate_sliding_sessions(
             elif ends_us > clock_us:
                 verdicts[item.index] = Verdict("pending", "session_open", None)
             else:
-                leaving.append((ends_us, sign * item.key, item.order))
-    for position, (ends_us, _, (*_, index)) in enumerate(sorted(leaving), start=1):
+                releases.append((ends_us, sign * item.key, item.order))
+    for position, (ends_us, _, (*_, index)) in enumerate(sorted(releases), start=1):
         verdicts[index] = Verdict("released", None, ends_us, position)
     return [verdicts[item.index] for item in every]

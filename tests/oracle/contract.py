@@ -1,8 +1,8 @@
 """The oracle's inputs and outputs, as plain types.
 
-Times are whole microseconds since 1970, keys are whole numbers, also of key types whose keys are none: of those only
-the order counts, so any numbers in the same order do; python integers do not overflow, so
-``next_expected`` after 2**63 - 1 is 2**63 here.
+Times are whole microseconds since 1970. Keys are integers for every key type: for other types only the order
+matters, so any integers in the same order will do. Python integers do not overflow, so here ``next_expected``
+after 2**63 - 1 is 2**63.
 """
 
 from dataclasses import dataclass
@@ -31,24 +31,25 @@ GapStatus = Literal["open", "skipped", "stood_in"]
 SequenceStatus = Literal["open", "suspended", "closed"]
 
 
-# How many second parts the keys of two parts have here.
+# The number of values that the second part of a two-part key can take.
 SECOND_PARTS = 10
 
 
 @dataclass(frozen=True)
 class Ruleset:
-    """The settings of a ruleset (of an order group) that ordering depends on.
+    """The settings of a ruleset or order group that affect ordering.
 
-    ``start`` and ``step`` mean something for ``key_type: sequence`` only: other key types know only order.
-    ``bake_time_us`` is None for "not given": an infinite wait for ``sequence``, and static mode
-    (``T = 0``) for other key types.
-    ``on_gap`` None is its default. ``time_to_live_us`` is that of the claims in the order group; None: nothing in it
-    claims. ``key_parts`` says in how many parts a key is written, which changes nothing of its order but where
-    ``second_order`` is given: then the second part has that, and ``order`` is that of the first. A key of two parts is
-    ``SECOND_PARTS`` times the first, and the second.
-    ``start_after_us`` None is its default, the bake time.
-    With ``auto_bake_time`` runs say what the bake time is. ``arrival`` has no keys: first in, first out.
-    ``restart_…`` are the fields of ``restart``; distances are of numbers.
+    * ``start`` and ``step`` apply only to ``key_type: sequence``. Other keys are only sorted.
+    * ``key_type: arrival`` has no keys: it is first in, first out.
+    * If ``bake_time_us`` is None, ``sequence`` waits forever, and other key types use static mode
+      (``T = 0``).
+    * With ``auto_bake_time``, each run supplies the bake time.
+    * If ``on_gap`` is None, its default applies. ``start_after_us`` defaults to the bake time.
+    * ``time_to_live_us`` applies to the claims of the order group. None means that the group has no claims.
+    * ``key_parts`` is the number of parts in a key. A two-part key is ``SECOND_PARTS * first + second``.
+      Parts affect the order only if ``second_order`` is set. It orders the second part, and ``order`` the
+      first.
+    * ``restart_…`` are the fields of ``restart``. Distances are differences between numbers.
     """
 
     key_type: KeyType = "sequence"
@@ -87,7 +88,7 @@ class Ruleset:
 
     @property
     def restarts(self) -> bool:
-        """Whether a sender may begin again under the same id."""
+        """Whether a sender may restart under the same id."""
         marks = (self.restart_backward, self.restart_forward, self.restart_silence_us)
         return self.restart_repeat or any(mark is not None for mark in marks)
 
@@ -116,39 +117,38 @@ class Ruleset:
         )
 
     def __post_init__(self) -> None:
-        """Refuse what the project's settings refuse, as far as ordering would make no sense of it."""
+        """Rejects the settings that the project rejects, if ordering is undefined for them."""
         numbered = self.key_type == "sequence" and self.session_timeout_us is None
-        gives_up = self.bake_time_us is not None and self.on_gap != "suspend"
-        wrong = {
+        skips_gaps = self.bake_time_us is not None and self.on_gap != "suspend"
+        violations = {
             "step must be 1 or more": self.step < 1,
             "bake_time must not be negative": self.bake_time_us is not None and self.bake_time_us < 0,
             "start: auto needs a bake_time that ends, or start_after": numbered
             and self.start == "auto"
-            and not gives_up
+            and not skips_gaps
             and self.start_after_us is None,
-            "start_after is about start: auto": self.start_after_us is not None
+            "start_after needs start: auto": self.start_after_us is not None
             and (not numbered or self.start != "auto"),
-            "what comes after a wrap is below where it wraps, and so is the start": self.wrap_to != 0
+            "wrap_to and start must be within the range of wrap_at": self.wrap_to != 0
             and (
                 self.wrap_at is None
                 or not 0 <= self.wrap_to < self.wrap_at - 1
                 or (self.start != "auto" and not self.wrap_to <= self.start < self.wrap_at)
             ),
-            "only keys of two parts have an order for the second, and numbers without gaps have one": self.second_order
-            is not None
+            "a second order needs two-part keys that are not contiguous": self.second_order is not None
             and (self.key_parts == 1 or numbered),
-            "on_gap other than wait is what happens after a bake_time": self.on_gap is not None
+            "on_gap other than wait applies after a bake_time": self.on_gap is not None
             and (self.on_gap == "wait") != (self.bake_time_us is None),
-            "on_gap, hold and wrap_at are for numbers that follow each other": not numbered
+            "on_gap, hold and wrap_at need numbers that follow each other": not numbered
             and (self.on_gap is not None or self.hold is not None or self.wrap_at is not None),
             "counters that wrap count up by 1": self.wrap_at is not None
             and (self.order == "descending" or self.step != 1),
-            "numbers in two parts have no gaps if they count up by 1, to where the second part begins again": numbered
+            "contiguous two-part numbers must count up by 1, and only the second part wraps": numbered
             and self.key_parts == 2
             and (self.order == "descending" or self.step != 1 or self.wrap_at is not None),
             "session_timeout and bake_time are two modes": self.session_timeout_us is not None
             and self.bake_time_us is not None,
-            "what begins again is told from one epoch to the next by last numbers alone": self.reopen
+            "reopen needs epochs that are separated by last numbers alone": self.reopen
             and (
                 self.session_timeout_us is not None
                 or self.heartbeat_us is not None
@@ -156,11 +156,11 @@ class Ruleset:
                 or self.time_to_live_us is not None
                 or self.on_gap == "stand_in"
             ),
-            "a sender that begins again counts up, and leaves nothing to be decided": self.compares
+            "restart and max_gap need contiguous numbers, without session_size or claims": self.compares
             and (not numbered or self.session_size is not None or self.time_to_live_us is not None),
-            "what leaves as its epoch ends leaves at that moment": self.restarts
+            "a restart releases at once, so it excludes heartbeat, stand_in and bake_time: auto": self.restarts
             and (self.heartbeat_us is not None or self.on_gap == "stand_in" or self.auto_bake_time),
-            "what is followed message by message goes with few modes": (
+            "restart, max_gap and reopen_after cannot be combined with this mode": (
                 self.compares or self.reopen_after_us is not None
             )
             and (
@@ -169,22 +169,21 @@ class Ruleset:
                 or self.partial_after_us is not None
                 or self.start_after_us is not None
             ),
-            "which numbers have come is not known where keys have holes, or messages cover several": self.link
-            is not None
+            "reopen_after cannot identify received numbers with previous or span_to": self.link is not None
             and self.reopen_after_us is not None,
-            "equal keys of messages that cover several numbers are no repeats": self.link == "span_to"
+            "restart.repeat excludes span_to, whose equal keys are not duplicates": self.link == "span_to"
             and self.restart_repeat,
-            "together more than the range": self.wrap_at is not None
+            "restart.backward plus restart.forward must not exceed the range": self.wrap_at is not None
             and sum(distance or 0 for distance in self.window) > self.wrap_at - self.wrap_to,
             "restart.within is how long a number waits to be confirmed": self.restart_within_us is not None
             and not self.confirms,
             "restart.forward equals max_gap": None not in (self.max_gap, self.restart_forward)
             and self.max_gap != self.restart_forward,
-            "reopen_after is about reopen, and numbers": self.reopen_after_us is not None
+            "reopen_after needs reopen and contiguous numbers": self.reopen_after_us is not None
             and not (self.reopen and numbered),
-            "a number of a sequence leaves once": self.key_type == "sequence"
+            "a number of a sequence is released once": self.key_type == "sequence"
             and self.duplicates == "release",
-            "what leaves in order of arrival has no key, waits for nothing and has no repeats": self.key_type
+            "messages released in order of arrival have no keys, waits or duplicates": self.key_type
             == "arrival"
             and (
                 self.bake_time_us is not None
@@ -194,16 +193,18 @@ class Ruleset:
                 or self.duplicates == "release"
                 or self.key_parts == 2
             ),
-            "only the number of a sequence is taken over": self.duplicates == "replace"
+            "duplicates: replace needs contiguous numbers, without session_size or start_after": self.duplicates
+            == "replace"
             and (not numbered or self.session_size is not None or self.start_after_us is not None),
-            "only what is held as a whole leaves in part": self.partial_after_us is not None
+            "partial_after needs hold, without stand_in, heartbeat or start_after": self.partial_after_us
+            is not None
             and (
                 self.hold is None
                 or self.on_gap == "stand_in"
                 or self.heartbeat_us is not None
                 or self.start_after_us is not None
             ),
-            "what follows by itself, or reaches further, goes with few modes": self.link is not None
+            "previous and span_to cannot be combined with this mode": self.link is not None
             and (
                 not numbered
                 or self.hold is not None
@@ -218,14 +219,14 @@ class Ruleset:
             "claims need keys that bake": self.time_to_live_us is not None
             and (self.key_type == "sequence" or not self.bake_time_us),
         }
-        for what, is_so in wrong.items():
-            if is_so:
-                raise ValueError(what)
+        for rule, is_violated in violations.items():
+            if is_violated:
+                raise ValueError(rule)
 
 
 @dataclass(frozen=True)
 class Arrival:
-    """One message of one sequence, as it landed. ``identity`` is what ``id`` gives: a claim of it takes the message."""
+    """One message of one sequence, as it landed. ``identity`` is the value of ``id``, which claims match."""
 
     message_id: str
     key: int
@@ -240,7 +241,7 @@ class Arrival:
 
 @dataclass(frozen=True)
 class Claim:
-    """A message of a ruleset that claims. ``key`` is None where it is no key, ``identity`` where there is no id."""
+    """A message of a claim ruleset. ``key`` is None if it is invalid, and ``identity`` is None if the id is missing."""
 
     message_id: str
     key: int | None
@@ -250,23 +251,24 @@ class Claim:
 
 @dataclass(frozen=True)
 class Drop:
-    """An operator throws away what is held from one number to another (action ``drop``)."""
+    """The action ``drop``: an operator discards the held messages in a range of numbers."""
 
     from_number: int
     to_number: int
     at_us: int
 
 
-# Effective arrival, run that took it in, arrived_at, ingest position: "before" compares these. What landed late in one
-# ingest has one effective arrival, and stands in the order in which it arrived.
+# The event order: effective arrival, ingesting run, arrived_at, ingest position. Messages that land late in
+# the same run share one effective arrival, and keep their arrival order.
 Moment = tuple[int, int, int, int]
 
 
 @dataclass(frozen=True)
 class Run:
-    """One run: its clock, and what is ingested by it, in order of ingest position.
+    """One run: its clock, and its input in order of ingest position.
 
-    ``bake_time_us`` is the bake time in force after the clock before it (``bake_time: auto``); None: the ruleset's.
+    With ``bake_time: auto``, ``bake_time_us`` applies after the previous run's clock. None means the
+    ruleset's bake time.
     """
 
     clock_us: int
@@ -277,12 +279,14 @@ class Run:
 
 @dataclass(frozen=True)
 class Verdict:
-    """What became of a message.
+    """The result for a message.
 
-    ``event_time_us`` is released_at, bypassed_at or failed_at, and None for a pending message and for ``nohit``;
-    ``late_by_us`` is given for reason ``late`` only; ``blocked_by`` for ``waiting_for_predecessor`` and ``suspended``
-    only. A pending message without a reason is one whose turn has come and that waits for the heartbeat's tick:
-    the closed list of reasons has none for it, and the documentation does not say which one it borrows.
+    ``event_time_us`` is released_at, bypassed_at or failed_at. It is None for ``pending`` and ``nohit``.
+    ``late_by_us`` is set only for ``late``, and ``blocked_by`` only for ``waiting_for_predecessor`` and
+    ``suspended``.
+
+    A pending message without a reason is ready and waits for the heartbeat. The fixed list of reasons has no
+    entry for this, and the documentation does not say which reason is used instead.
     """
 
     outcome: Outcome
@@ -295,7 +299,7 @@ class Verdict:
 
 @dataclass(frozen=True)
 class StandIn:
-    """A placeholder that left in place of a number that had not come."""
+    """A placeholder released for a missing number."""
 
     number: int
     released_at_us: int
@@ -304,7 +308,7 @@ class StandIn:
 
 @dataclass(frozen=True)
 class MissingRange:
-    """Consecutive numbers (by step) that never came; both ends included."""
+    """Consecutive numbers (by step) that never arrived. Both ends are included."""
 
     range_start: int
     range_end: int
@@ -313,14 +317,17 @@ class MissingRange:
 
 @dataclass(frozen=True)
 class Snapshot:
-    """Everything that is published about the sequence after a run.
+    """The published state of the sequence after a run.
 
-    ``verdicts`` has one entry per message landed so far, in landing order over all runs; so has ``numbers``, by
-    which each was ordered: its key, or where a counter that wraps had got to; None for what was not ordered.
-    ``highest_received`` is the highest number that was judged, whatever came of it; failures, before-start and claimed
-    ones are not.
-    Where sequences begin again (``reopen``), ``epochs`` says which epoch each message belongs to, and ``earlier`` has what is
-    published about all epochs but the newest.
+    ``verdicts`` and ``numbers`` have one entry per message landed so far, in landing order over all runs. A
+    number is the message's key, or its extended number if the counter wraps. It is None if the message was
+    not ordered.
+
+    ``highest_received`` is the highest number that was judged. It excludes failures, claimed messages and
+    messages before the start.
+
+    With ``reopen``, ``epochs`` has each message's epoch, and ``earlier`` has the snapshots of all epochs
+    except the newest.
     """
 
     clock_us: int
@@ -341,7 +348,7 @@ class Snapshot:
 
 @dataclass(frozen=True)
 class Result:
-    """The state after each run; the properties speak of the last one.
+    """The state after each run. The properties describe the last run.
 
     ``moments`` has one entry per message, in landing order over all runs.
     """
@@ -349,11 +356,11 @@ class Result:
     snapshots: tuple[Snapshot, ...]
     moments: tuple[Moment, ...]
     drops: tuple[tuple[Moment, Drop, bool | None], ...] = ()
-    """The drops that the clock has reached, in their order, with whether they were applied; None: nothing had come."""
+    """The drops up to the clock, in order, and whether each was applied. None means that no message had arrived."""
 
     @property
     def effective_arrivals_us(self) -> tuple[int, ...]:
-        """When each message counts as having come."""
+        """The effective arrival of each message."""
         return tuple(moment[0] for moment in self.moments)
 
     @property

@@ -1,4 +1,4 @@
-"""``reopen``: a sequence that begins again once it has closed."""
+"""``reopen``: a closed sequence starts a new epoch."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
@@ -9,10 +9,10 @@ from .contract import Arrival, Drop, Snapshot, Verdict
 
 @dataclass
 class EpochBuffer:
-    """One buffer after the other. What comes after a buffer has closed is the first message of the next one.
+    """One buffer per epoch. The first message to arrive after an epoch has closed opens the next one.
 
-    The timers due at an arrival come before it, so it may be what they close that it comes after. What no epoch would
-    take, by its key or because of the last number it declares, opens none: it is the closed one's to refuse.
+    Timers due at an arrival fire first, and may close the epoch. A message opens no epoch if its key or its
+    declared last number would be rejected there. The closed epoch rejects it instead.
     """
 
     new_buffer: Callable[[], Buffer]
@@ -25,37 +25,40 @@ class EpochBuffer:
     def accept(self, landed: Landed) -> None:
         newest = self.epochs[-1]
         newest.fire_timers(landed.effective_us)
-        if newest.closed_at_us(landed.effective_us) is not None and self.is_taken_anew(landed):
+        if newest.closed_at_us(landed.effective_us) is not None and self.can_reopen(landed):
             newest = self.new_buffer()
             newest.numbering = newest.numbering.after(self.epochs[-1].numbering)
             self.epochs.append(newest)
         self.epoch_of[landed.position] = len(self.epochs)
         newest.accept(landed)
 
-    def is_taken_anew(self, landed: Landed) -> bool:
-        """Whether an empty buffer would hold the message: not refused by its key, nor by the last number it declares."""
+    def can_reopen(self, landed: Landed) -> bool:
+        """Whether an empty buffer would accept both the message's key and its declared last number."""
         empty = self.new_buffer()
         assert isinstance(landed.arrival, Arrival)
         message = empty.message_of(landed)
         declared = empty.declared_lasts(message)
         return (
-            empty.refusal(message) is None
+            empty.rejection(message) is None
             and len(declared) < 2
             and all(empty.reach(message) <= last for last in declared)
         )
 
     def drop(self, drop: Drop, now_us: int) -> bool:
-        """Of what has closed nothing is held."""
+        """Only the newest epoch can hold messages."""
         return self.epochs[-1].drop(drop, now_us)
 
     def fire_timers(self, until_us: int) -> None:
         self.epochs[-1].fire_timers(until_us)
 
-    def make_room(self, now_us: int) -> None:
+    def enforce_session_size(self, now_us: int) -> None:
         """Nothing to do: there is always room."""
 
     def snapshot(self, clock_us: int, landed: Iterable[Landed]) -> Snapshot:
-        """That of the newest epoch, with the verdicts of all and the earlier ones' own. Positions go on counting."""
+        """The newest epoch's snapshot, with all verdicts and the earlier snapshots.
+
+        Release positions continue across epochs.
+        """
         landed = list(landed)
         verdicts = [Verdict("pending", "after_clock", None) for _ in landed]
         numbers: list[int | None] = [None for _ in landed]

@@ -1,4 +1,4 @@
-"""``previous`` and ``span_to``: numbers of which messages themselves say what they follow, or how far they reach."""
+"""``previous`` and ``span_to``: messages that name their predecessor, or that cover a range of numbers."""
 
 from copy import copy
 from dataclasses import dataclass, field
@@ -13,88 +13,91 @@ LOWEST = -(2**63)
 
 def without(ranges: list[Range], first: int, last: int) -> list[Range]:
     """The ranges, less the numbers from first to last."""
-    left: list[Range] = []
+    remaining: list[Range] = []
     for low, high in ranges:
-        left += [(low, min(high, first - 1)), (max(low, last + 1), high)]
-    return [(low, high) for low, high in left if low <= high]
+        remaining += [(low, min(high, first - 1)), (max(low, last + 1), high)]
+    return [(low, high) for low, high in remaining if low <= high]
 
 
 @dataclass
 class LinkedBuffer(NumberedBuffer):
-    """What both share: numbers that were given up are remembered as ranges, which may have no message to a number.
+    """The rules shared by both kinds of link. Skipped numbers are stored as ranges, as not every number has a message.
 
-    ``skipped`` is what was given up and has not come since. With ``start: auto`` so is all below the first release,
-    which nobody asked for (``unasked``).
+    ``skipped`` has the skipped numbers that have not arrived since. With ``start: auto``, the numbers below
+    the first release also count as skipped, though they were never awaited (``below_start``).
     """
 
     skipped: list[Range] = field(default_factory=list)
-    unasked: list[Range] = field(default_factory=list)
+    below_start: list[Range] = field(default_factory=list)
 
     def was_skipped(self, first: int, last: int) -> bool:
-        return any(low <= last and first <= high for low, high in self.skipped + self.unasked)
+        return any(low <= last and first <= high for low, high in self.skipped + self.below_start)
 
-    def comes_after_all(self, first: int, last: int) -> None:
-        """Numbers that have come are missing no longer."""
+    def mark_received(self, first: int, last: int) -> None:
+        """Numbers that have arrived are no longer missing."""
         self.skipped = without(self.skipped, first, last)
-        self.unasked = without(self.unasked, first, last)
+        self.below_start = without(self.below_start, first, last)
 
     def bake(self, up_to: int, now_us: int) -> None:
-        """Whatever is missing below what has baked is given up."""
-        for message in sorted(self.unbaked, key=lambda m: m.place_in_line):
+        """Skips all missing numbers below the message that has baked."""
+        for message in sorted(self.unbaked, key=lambda m: m.release_order):
             if message.number <= up_to:
-                self.take_turn(message, now_us)
-        self.follow(now_us)
+                self.make_ready(message, now_us)
+        self.advance(now_us)
 
-    def give_up(self, last: int) -> None:
-        """The numbers from the expected one to this one; with ``auto`` none before the first turn."""
-        if self.next_turn is not None and self.next_turn <= last:
-            self.skipped.append((self.next_turn, last))
+    def skip_through(self, last: int) -> None:
+        """Skips from the expected number to ``last``. With ``auto``, nothing is skipped until a message is ready."""
+        if self.awaited_number is not None and self.awaited_number <= last:
+            self.skipped.append((self.awaited_number, last))
 
     def begin(self, first: int) -> None:
-        """With ``auto`` the first turn says where the sequence begins."""
-        if self.turn is None and self.start is None:
-            self.unasked.append((LOWEST, first - 1))
+        """With ``auto``, the first ready message sets the start of the sequence."""
+        if self.highest_ready is None and self.start is None:
+            self.below_start.append((LOWEST, first - 1))
 
     def begin_at(self, number: int) -> None:
         self.begin(number)
         super().begin_at(number)
 
     def missing(self) -> list[Range]:
-        """What is missing below what is held."""
+        """The missing ranges below the held messages."""
         return []
 
     def missing_ranges(self, threshold: int | None) -> tuple[MissingRange, ...]:
-        """What was given up, what is missing below what is held, and what is up to a known last number. None is above that."""
-        if self.next_turn is None:
+        """The skipped ranges, the gaps below held messages, and the gap up to a known last number.
+
+        No range extends above the last number.
+        """
+        if self.awaited_number is None:
             return ()
         open_ranges = self.missing()
-        highest = max([self.next_turn - 1, *map(self.reach, self.unbaked)])
+        highest = max([self.awaited_number - 1, *map(self.reach, self.unbaked)])
         if self.last_number is not None and highest < self.last_number:
             open_ranges.append((highest + 1, self.last_number))
         last = highest if self.last_number is None else self.last_number
         gaps = [MissingRange(low, min(high, last), "skipped") for low, high in self.skipped if low <= last]
-        status: GapStatus = "open" if self.begun_again_us is None else "skipped"
+        status: GapStatus = "open" if self.restarted_us is None else "skipped"
         return tuple(gaps + [MissingRange(low, high, status) for low, high in open_ranges])
 
 
 @dataclass
 class PointingBuffer(LinkedBuffer):
-    """``previous``: keys have holes, and a message names the key of the one before it."""
+    """``previous``: keys are not contiguous, and each message names its predecessor's key."""
 
-    def refusal(self, message: Message) -> tuple[Outcome, Reason] | None:
-        if self.follows_itself(message.arrival):
+    def rejection(self, message: Message) -> tuple[Outcome, Reason] | None:
+        if self.has_invalid_previous(message.arrival):
             return "failure", "invalid_key"
-        return super().refusal(message)
+        return super().rejection(message)
 
     def has_key(self, arrival: Arrival) -> bool:
-        return not self.follows_itself(arrival)
+        return not self.has_invalid_previous(arrival)
 
     def is_successor(self, before: Arrival, arrival: Arrival) -> bool:
-        """It names the other."""
+        """A successor names the other message as its predecessor."""
         return arrival.previous == before.key
 
-    def follows_itself(self, arrival: Arrival) -> bool:
-        """Whether the message that it names is none before it."""
+    def has_invalid_previous(self, arrival: Arrival) -> bool:
+        """Whether ``previous`` is invalid because it does not precede the message's own key."""
         previous = arrival.previous
         return previous is not None and self.numbering.published(previous) >= self.numbering.published(
             arrival.key
@@ -105,44 +108,44 @@ class PointingBuffer(LinkedBuffer):
         return None if previous is None else self.numbering.published(previous)
 
     def declared_lasts(self, message: Message) -> set[int]:
-        """Only the flag: a total counts messages, and keys have holes."""
+        """Only the last flag applies. A total counts messages, and these keys are not contiguous."""
         return {message.number} if message.arrival.is_last else set()
 
-    def follows(self, message: Message) -> bool:
-        """What it names has left or been given up, or it names none, or it is the first."""
+    def needs_no_predecessor(self, message: Message) -> bool:
+        """Whether its predecessor was released or skipped, it names no predecessor, or its key is the start."""
         previous = self.previous_of(message)
         if previous is None or message.number == self.start:
             return True
-        return self.next_turn is not None and previous < self.next_turn
+        return self.awaited_number is not None and previous < self.awaited_number
 
-    def take_turn(self, message: Message, now_us: int) -> None:
+    def make_ready(self, message: Message, now_us: int) -> None:
         previous = self.previous_of(message)
-        if not self.follows(message) and previous is not None:
-            self.give_up(previous)
+        if not self.needs_no_predecessor(message) and previous is not None:
+            self.skip_through(previous)
         self.begin(message.number)
-        super().take_turn(message, now_us)
+        super().make_ready(message, now_us)
 
-    def follow(self, now_us: int) -> None:
-        """A message that follows at once leaves, and before it what is held below it, as if that had baked."""
-        while following := [message for message in self.unbaked if self.follows(message)]:
+    def advance(self, now_us: int) -> None:
+        """Releases each message that needs no predecessor. Held messages below it go first, as if they had baked."""
+        while following := [message for message in self.unbaked if self.needs_no_predecessor(message)]:
             first = min(following, key=lambda m: m.number)
             for message in sorted(self.unbaked, key=lambda m: m.number):
                 if message.number <= first.number:
-                    self.take_turn(message, now_us)
+                    self.make_ready(message, now_us)
 
     def judge(self, message: Message) -> None:
-        """What is not above the newest released key, and has not come, is late if its number was skipped."""
+        """A new key at or below the latest released key is late if its number was skipped."""
         number = message.number
-        if number in self.first_of_number or self.turn is None or number > self.turn:
+        if number in self.first_copies or self.highest_ready is None or number > self.highest_ready:
             super().judge(message)
             return
         was_skipped = self.was_skipped(number, number)
-        self.first_of_number[number] = message
-        self.comes_after_all(number, number)
-        self.settle(message, "bypass", "late" if was_skipped else "duplicate")
+        self.first_copies[number] = message
+        self.mark_received(number, number)
+        self.reject(message, "bypass", "late" if was_skipped else "duplicate")
 
     def missing(self) -> list[Range]:
-        below = None if self.next_turn is None else self.next_turn - 1
+        below = None if self.awaited_number is None else self.awaited_number - 1
         found: list[Range] = []
         for message in sorted(self.unbaked, key=lambda m: m.number):
             previous = self.previous_of(message)
@@ -154,7 +157,7 @@ class PointingBuffer(LinkedBuffer):
 
 @dataclass
 class SpanningBuffer(LinkedBuffer):
-    """``span_to``: a message covers the numbers from its key to another one. ``turn`` is the highest that has had its turn."""
+    """``span_to``: a message covers a range that starts at its key. ``highest_ready`` is the end of such a range."""
 
     def reach(self, message: Message) -> int:
         end = message.arrival.span_to
@@ -164,24 +167,27 @@ class SpanningBuffer(LinkedBuffer):
         return message.number + (end - message.arrival.key) % (self.ruleset.wrap_at - self.ruleset.wrap_to)
 
     def message_of(self, landed: Landed) -> Message:
-        """As with a key that is none: what covers no numbers moves no counter."""
-        if isinstance(landed.arrival, Arrival) and self.covers_nothing(landed.arrival):
-            stood_at = copy(self.numbering)
+        """Like an invalid key, an invalid span does not move a wrapping counter."""
+        if isinstance(landed.arrival, Arrival) and self.has_invalid_span(landed.arrival):
+            saved_numbering = copy(self.numbering)
             message = super().message_of(landed)
-            self.numbering = stood_at
+            self.numbering = saved_numbering
             return message
         return super().message_of(landed)
 
     def has_key(self, arrival: Arrival) -> bool:
-        return not self.covers_nothing(arrival)
+        return not self.has_invalid_span(arrival)
 
     def is_successor(self, before: Arrival, arrival: Arrival) -> bool:
-        """It begins right behind the other's end."""
+        """A successor starts directly after the end of the other span."""
         assert before.span_to is not None
         return arrival.key == self.key_after(before.span_to)
 
-    def covers_nothing(self, arrival: Arrival) -> bool:
-        """An end below the key, or so far away that 64 bits do not count it; where counters wrap, half the range or more, or none."""
+    def has_invalid_span(self, arrival: Arrival) -> bool:
+        """Whether the end is missing, is below the key, or gives a length that does not fit in 64 bits.
+
+        If counters wrap, the end must be a valid counter value less than half the range ahead.
+        """
         end, wrap_at, wrap_to = arrival.span_to, self.ruleset.wrap_at, self.ruleset.wrap_to
         if end is None or wrap_at is None:
             return end is None or not 0 <= end - arrival.key < HIGHEST
@@ -190,59 +196,59 @@ class SpanningBuffer(LinkedBuffer):
             or 2 * ((end - arrival.key) % (wrap_at - wrap_to)) >= wrap_at - wrap_to
         )
 
-    def refusal(self, message: Message) -> tuple[Outcome, Reason] | None:
-        if self.covers_nothing(message.arrival):
+    def rejection(self, message: Message) -> tuple[Outcome, Reason] | None:
+        if self.has_invalid_span(message.arrival):
             return "failure", "invalid_key"
         if self.start is not None and self.reach(message) < self.start:
             return "bypass", "before_start"
         return None
 
     def declared_lasts(self, message: Message) -> set[int]:
-        """A last flag means its end; a total counts numbers."""
+        """A last flag declares the end of the span. A total counts numbers."""
         declared = {self.reach(message)} if message.arrival.is_last else set()
         total = message.arrival.sequence_total
         return declared if total is None or self.start is None else declared | {self.start + total - 1}
 
-    def take_turn(self, message: Message, now_us: int) -> None:
-        """What lies wholly below by then is a repeat of what has left."""
-        if self.turn is not None and self.reach(message) <= self.turn:
+    def make_ready(self, message: Message, now_us: int) -> None:
+        """A span that is now entirely at or below the threshold is a duplicate."""
+        if self.highest_ready is not None and self.reach(message) <= self.highest_ready:
             self.held.remove(message)
-            self.settle(message, "bypass", "duplicate")
+            self.reject(message, "bypass", "duplicate")
             return
-        self.give_up(message.number - 1)
+        self.skip_through(message.number - 1)
         self.begin(message.number)
-        self.comes_after_all(message.number, self.reach(message))
-        self.turn = self.reach(message)
+        self.mark_received(message.number, self.reach(message))
+        self.highest_ready = self.reach(message)
         self.release(message, now_us)
 
-    def follow(self, now_us: int) -> None:
-        """Held ones are tried lowest key first, equal ones in the order they came."""
-        for message in sorted(self.unbaked, key=lambda m: m.place_in_line):
-            if self.next_turn is None or message.number > self.next_turn:
+    def advance(self, now_us: int) -> None:
+        """Tries the held messages in key order, and equal keys in arrival order."""
+        for message in sorted(self.unbaked, key=lambda m: m.release_order):
+            if self.awaited_number is None or message.number > self.awaited_number:
                 return
-            self.take_turn(message, now_us)
+            self.make_ready(message, now_us)
 
     @property
     def unbaked(self) -> list[Message]:
         return self.held
 
     def judge(self, message: Message) -> None:
-        """What lies wholly below the expected number is late or a repeat; its key alone makes nothing late."""
-        if self.turn is None or self.reach(message) > self.turn:
+        """A span entirely below the expected number is late or a duplicate. A low key alone does not make it late."""
+        if self.highest_ready is None or self.reach(message) > self.highest_ready:
             self.held.append(message)
-            self.follow(message.effective_us)
+            self.advance(message.effective_us)
             return
         was_skipped = self.was_skipped(message.number, self.reach(message))
-        self.comes_after_all(message.number, self.reach(message))
-        self.settle(message, "bypass", "late" if was_skipped else "duplicate")
+        self.mark_received(message.number, self.reach(message))
+        self.reject(message, "bypass", "late" if was_skipped else "duplicate")
 
     def forget(self, message: Message) -> None:
-        """Nothing but the buffer knew of it."""
+        """Only ``held`` records the message, so there is nothing to forget."""
 
     def missing(self) -> list[Range]:
-        expected = self.next_turn
+        expected = self.awaited_number
         found: list[Range] = []
-        for message in sorted(self.unbaked, key=lambda m: m.place_in_line):
+        for message in sorted(self.unbaked, key=lambda m: m.release_order):
             if expected is not None and message.number > expected:
                 found.append((expected, message.number - 1))
             expected = self.reach(message) + 1 if expected is None else max(expected, self.reach(message) + 1)

@@ -1,4 +1,4 @@
-"""``key_type: sequence``: numbers are contiguous by ``step``, and there is a next one."""
+"""``key_type: sequence``: numbers are contiguous by ``step``, so the next expected number is known."""
 
 from dataclasses import dataclass, field, replace
 
@@ -11,76 +11,81 @@ HIGHEST = 2**63 - 1
 
 @dataclass
 class NumberedBuffer(BakingBuffer):
-    """What ``on_gap`` does with a gap, and whether a sequence leaves number by number or as a whole.
+    """How ``on_gap`` handles a gap, and whether a sequence is released number by number or as a whole.
 
-    ``turn`` is the highest number whose turn has come: whatever is missing below it has been given up. Number by
-    number, what has its turn leaves, and ``turn`` is the threshold. As a whole, it stays held until the turn of
-    the last number has come.
+    All missing numbers below ``highest_ready`` have been skipped. Without ``hold``, a ready message is
+    released, and ``highest_ready`` equals ``threshold``. With ``hold``, it stays held until the last number
+    is ready.
     """
 
-    first_of_number: dict[int, Message] = field(default_factory=dict)
-    turn: int | None = None
-    undecided_below: int | None = None
+    first_copies: dict[int, Message] = field(default_factory=dict)
+    highest_ready: int | None = None
+    oversized_gap_below: int | None = None
     partial_us: int | None = None
     has_ended: bool = False
     begins_at: int | None = None
 
-    # -- turns
+    # -- ready messages
 
     @property
     def start(self) -> int | None:
-        """The first number, as it is ordered by; None for ``auto``."""
+        """The first number, converted for ordering. It is None for ``auto``."""
         start = self.ruleset.start
         if start == "auto":
             return None
         return self.numbering.published(start) if self.begins_at is None else self.begins_at
 
     def begin_at(self, number: int) -> None:
-        """With ``auto`` all numbers below it count as given up, so they are late."""
+        """With ``auto``, all lower numbers count as skipped, so they are late."""
         if self.ruleset.start == "auto":
-            self.turn = number - self.ruleset.step
+            self.highest_ready = number - self.ruleset.step
         else:
             self.begins_at = number
 
-    def give_way(self, now_us: int) -> None:
-        """What is held leaves in order, its gaps given up; what was to leave as a whole fails."""
-        for message in sorted(self.held, key=lambda m: m.place_in_line):
+    def close_for_restart(self, now_us: int) -> None:
+        """Releases the held messages in order and skips their gaps. With ``hold``, they fail instead."""
+        for message in sorted(self.held, key=lambda m: m.release_order):
             if self.ruleset.hold is None:
-                self.take_turn(message, now_us)
+                self.make_ready(message, now_us)
             else:
-                self.turn = message.number if self.turn is None else max(self.turn, message.number)
-                self.settle(message, "failure", "expired")
+                self.highest_ready = (
+                    message.number if self.highest_ready is None else max(self.highest_ready, message.number)
+                )
+                self.reject(message, "failure", "expired")
         self.held.clear()
-        super().give_way(now_us)
+        super().close_for_restart(now_us)
 
     def is_too_far_ahead(self, message: Message) -> bool:
-        """Further ahead of the highest than ``max_gap``; at first, of the start; with ``auto`` the first passes."""
+        """Whether it is more than ``max_gap`` above the highest number, or above the start if there is none yet.
+
+        With ``auto``, the first message always passes.
+        """
         reference = self.start if self.highest is None else self.highest
         max_gap = self.ruleset.max_gap
         return max_gap is not None and reference is not None and message.number - reference > max_gap
 
     @property
-    def next_turn(self) -> int | None:
-        """The number that is waited for."""
-        return self.next_expected(self.turn)
+    def awaited_number(self) -> int | None:
+        """The number that the sequence waits for."""
+        return self.next_expected(self.highest_ready)
 
     def next_expected(self, threshold: int | None) -> int | None:
-        """One step above the threshold; the start before anything left; None for ``auto`` until then.
+        """One step above the threshold. Before the first release it is the start, or None for ``auto``.
 
-        It is not cut off at a known last number: after completion it is last + step.
+        A known last number does not limit it: after completion it is last + step.
         """
         return self.start if threshold is None else threshold + self.ruleset.step
 
     @property
     def bake_time_us(self) -> int | None:
         """None means waiting indefinitely for the next number. That includes waiting for an operator."""
-        waits = self.ruleset.on_gap == "suspend" or self.is_left_to_be_decided
+        waits = self.ruleset.on_gap == "suspend" or self.has_oversized_gap
         return None if waits else self.ruleset.bake_time_us
 
     @property
-    def is_left_to_be_decided(self) -> bool:
-        """A gap too large to be stood in for, below a message that has baked (``undecided_below``)."""
-        return self.undecided_below is not None
+    def has_oversized_gap(self) -> bool:
+        """Whether a gap larger than ``max_stand_ins`` lies below a baked message (``oversized_gap_below``)."""
+        return self.oversized_gap_below is not None
 
     @property
     def waiting(self) -> list[Message]:
@@ -88,15 +93,15 @@ class NumberedBuffer(BakingBuffer):
 
     @property
     def waits_for_start(self) -> bool:
-        """``start_after``: which number is the first is not known yet. What there has been no room for begins it, too."""
-        return self.ruleset.start_after_us is not None and self.turn is None
+        """``start_after``: whether the first number is still unknown. A release on overflow also sets the start."""
+        return self.ruleset.start_after_us is not None and self.highest_ready is None
 
     def start_by(self, until_us: int) -> None:
-        """``start_after``: so long after the first arrival it is the turn of the smallest number that has come.
+        """The lowest number received becomes ready ``start_after`` after the first arrival.
 
-        Nothing leaves before, and what has baked by then has baked then. An arrival at that very moment comes after it.
-        As with a bake time, the first arrival is the earliest of those that are held: one that is bypassed because the
-        last number turns out to be below it has begun nothing.
+        Nothing is released earlier, and earlier deadlines move to that time. A message that arrives at
+        exactly that time is judged afterwards. As with a bake time, the timer belongs to the earliest held
+        message. A message that is later bypassed as ``after_last`` does not count.
         """
         if not self.unbaked:
             return
@@ -104,15 +109,19 @@ class NumberedBuffer(BakingBuffer):
         if begins_us > until_us:
             return
         self.earliest_us = begins_us if self.earliest_us is None else max(begins_us, self.earliest_us)
-        self.take_turn(min(self.unbaked, key=lambda m: m.number), begins_us)
-        self.follow(begins_us)
+        self.make_ready(min(self.unbaked, key=lambda m: m.number), begins_us)
+        self.advance(begins_us)
 
     @property
     def unbaked(self) -> list[Message]:
-        return [message for message in self.held if self.turn is None or message.number > self.turn]
+        return [
+            message
+            for message in self.held
+            if self.highest_ready is None or message.number > self.highest_ready
+        ]
 
     def fire_timers(self, until_us: int) -> None:
-        """``partial_after``: so long after the first arrival what has come leaves, before all else at that moment."""
+        """Also releases the held messages ``partial_after`` after the first arrival, before other events at that time."""
         if self.waits_for_start:
             self.start_by(until_us)
             if self.waits_for_start:
@@ -120,17 +129,21 @@ class NumberedBuffer(BakingBuffer):
         if self.partial_us is not None and self.partial_us <= until_us and not self.has_ended:
             super().fire_timers(self.partial_us - 1)
             if self.closed_at_us(self.partial_us - 1) is None:
-                self.leave_in_part(self.partial_us)
+                self.release_partial(self.partial_us)
         if not self.has_ended:
             super().fire_timers(until_us)
 
-    def leave_in_part(self, now_us: int) -> None:
-        """The gaps up to a known last number are skipped, and the epoch ends. What comes later is behind its end."""
+    def release_partial(self, now_us: int) -> None:
+        """Skips the gaps up to a known last number and ends the epoch. Later messages arrive after its end."""
         for message in sorted(self.held, key=lambda m: m.number):
-            self.turn = message.number if self.turn is None else max(self.turn, message.number)
+            self.highest_ready = (
+                message.number if self.highest_ready is None else max(self.highest_ready, message.number)
+            )
             super().release(message, now_us)
         if self.last_number is not None:
-            self.turn = self.last_number if self.turn is None else max(self.turn, self.last_number)
+            self.highest_ready = (
+                self.last_number if self.highest_ready is None else max(self.highest_ready, self.last_number)
+            )
         self.has_ended, self.closed_by = True, "expiration"
 
     def closed_at_us(self, clock_us: int) -> int | None:
@@ -138,95 +151,109 @@ class NumberedBuffer(BakingBuffer):
             return self.partial_us
         return super().closed_at_us(clock_us)
 
-    def left_threshold(self, clock_us: int) -> int | None:
-        """What has ended has passed its last number, too."""
-        return self.turn if self.has_ended else super().left_threshold(clock_us)
+    def published_threshold(self, clock_us: int) -> int | None:
+        """After a partial release, the threshold also includes a skipped last number."""
+        return self.highest_ready if self.has_ended else super().published_threshold(clock_us)
 
     def accept(self, landed: Landed) -> None:
         super().accept(landed)
-        has_key = landed.position not in self.settled or self.settled[landed.position].reason != "invalid_key"
+        has_key = (
+            landed.position not in self.final_verdicts
+            or self.final_verdicts[landed.position].reason != "invalid_key"
+        )
         if self.partial_us is None and self.ruleset.partial_after_us is not None and has_key:
             self.partial_us = landed.effective_us + self.ruleset.partial_after_us
-        if self.is_undecided_beyond_the_end:
-            self.go_on(landed.effective_us)
+        if self.is_oversized_gap_after_last:
+            self.resume_timers(landed.effective_us)
 
     @property
-    def is_undecided_beyond_the_end(self) -> bool:
-        """What was above a gap too large turns out to be behind the last number: that gap was none."""
+    def is_oversized_gap_after_last(self) -> bool:
+        """Whether the message above an oversized gap turned out to be after the last number, which cancels the gap."""
         return (
-            self.undecided_below is not None
+            self.oversized_gap_below is not None
             and self.last_number is not None
-            and self.undecided_below > self.last_number
+            and self.oversized_gap_below > self.last_number
         )
 
     def bake(self, up_to: int, now_us: int) -> None:
-        """Give up the gaps below what has baked. One too large to be stood in for is left to be decided, until nothing of it is missing."""
+        """Skips the gaps below a baked message.
+
+        A gap larger than ``max_stand_ins`` blocks until it is completely filled.
+        """
         for message in sorted(self.unbaked, key=lambda m: m.number):
             if message.number > up_to:
                 break
             if self.ruleset.on_gap == "stand_in" and self.missing_below(message) > self.ruleset.max_stand_ins:
-                self.undecided_below = message.number
+                self.oversized_gap_below = message.number
                 break
-            self.take_turn(message, now_us)
-        self.follow(now_us)
+            self.make_ready(message, now_us)
+        self.advance(now_us)
 
     def missing_below(self, message: Message) -> int:
-        """How many numbers are waited for below a message; with ``auto`` none before the first turn."""
-        return 0 if self.next_turn is None else (message.number - self.next_turn) // self.ruleset.step
+        """How many numbers are awaited below a message. With ``auto``, none are until a message is ready."""
+        return (
+            0 if self.awaited_number is None else (message.number - self.awaited_number) // self.ruleset.step
+        )
 
-    def take_turn(self, message: Message, now_us: int) -> None:
-        self.turn = message.number
+    def make_ready(self, message: Message, now_us: int) -> None:
+        self.highest_ready = message.number
         if self.ruleset.hold is None:
             self.release(message, now_us)
 
-    def follow(self, now_us: int) -> None:
-        """It is the turn of the held messages whose predecessors have had theirs."""
+    def advance(self, now_us: int) -> None:
+        """A held message becomes ready once its predecessor is ready."""
         held_by_number = {message.number: message for message in self.unbaked}
-        while self.next_turn is not None and self.next_turn in held_by_number:
-            self.take_turn(held_by_number[self.next_turn], now_us)
-        self.leave_as_a_whole(now_us)
-        if self.undecided_below is not None and self.turn is not None and self.turn >= self.undecided_below:
-            self.go_on(now_us)
+        while self.awaited_number is not None and self.awaited_number in held_by_number:
+            self.make_ready(held_by_number[self.awaited_number], now_us)
+        self.release_if_complete(now_us)
+        if (
+            self.oversized_gap_below is not None
+            and self.highest_ready is not None
+            and self.highest_ready >= self.oversized_gap_below
+        ):
+            self.resume_timers(now_us)
 
-    def go_on(self, now_us: int) -> None:
-        """Nothing is left to be decided about: what has baked above that does so at this moment."""
-        self.undecided_below = None
+    def resume_timers(self, now_us: int) -> None:
+        """The oversized gap is resolved. Overdue timers above it fire now."""
+        self.oversized_gap_below = None
         self.earliest_us = now_us
         self.fire_timers(now_us)
 
-    def leave_as_a_whole(self, now_us: int) -> None:
-        """``hold``: once the last number is known and its turn has come, everything held leaves, at that moment."""
-        if self.ruleset.hold is None or self.last_number is None or self.turn is None:
+    def release_if_complete(self, now_us: int) -> None:
+        """``hold``: all held messages are released once the last number is known and ready."""
+        if self.ruleset.hold is None or self.last_number is None or self.highest_ready is None:
             return
-        if self.turn >= self.last_number:
+        if self.highest_ready >= self.last_number:
             self.whole_at_us = now_us if self.whole_at_us is None else self.whole_at_us
             for message in sorted(self.held, key=lambda m: m.number):
                 self.release(message, now_us)
 
-    def give_turn(self, message: Message, now_us: int) -> None:
-        """For want of room: also of a sequence that is to leave as a whole."""
-        self.turn = message.number if self.turn is None else max(self.turn, message.number)
+    def force_release(self, message: Message, now_us: int) -> None:
+        """An overflow releases the message even with ``hold``."""
+        self.highest_ready = (
+            message.number if self.highest_ready is None else max(self.highest_ready, message.number)
+        )
         self.release(message, now_us)
-        self.follow(now_us)
+        self.advance(now_us)
 
     def release(self, message: Message, now_us: int) -> None:
-        """``stand_in``: just before what comes after a gap, at the same time, a placeholder for each number of it."""
+        """With ``stand_in``, first releases a stand-in for each missing number below the message, at the same time."""
         missing = self.next_expected(self.threshold)
         if self.ruleset.on_gap == "stand_in" and missing is not None:
             for number in range(missing, message.number, self.ruleset.step):
-                self.leave(None, number, now_us)
+                self.record_release(None, number, now_us)
         super().release(message, now_us)
 
     # -- arrivals
 
-    def refusal(self, message: Message) -> tuple[Outcome, Reason] | None:
-        """Numbers off the grid are ``invalid_key``, judged with the key, so before the start is.
+    def rejection(self, message: Message) -> tuple[Outcome, Reason] | None:
+        """A number off the grid of ``step`` is an ``invalid_key``. This is checked before the start.
 
-        With a fixed start, the grid goes through it. With ``auto``, the first message judged
-        fixes the grid, so the verdict of every message is known at its own arrival. With ``auto`` nothing is
-        expected before the first release, so nothing is ever ``before_start``.
+        With a fixed start, the grid passes through it. With ``auto``, the first message judged fixes the
+        grid, so every message can be judged on arrival. ``auto`` expects nothing before the first release, so
+        it never gives ``before_start``.
         """
-        origin = next(iter(self.first_of_number), None) if self.start is None else self.start
+        origin = next(iter(self.first_copies), None) if self.start is None else self.start
         if origin is not None and (message.number - origin) % self.ruleset.step != 0:
             return "failure", "invalid_key"
         if self.start is not None and message.number < self.start:
@@ -234,16 +261,16 @@ class NumberedBuffer(BakingBuffer):
         return None
 
     def has_key(self, arrival: Arrival) -> bool:
-        """Whether it has a number of the sequence at all (``invalid_key``), whatever came before it."""
+        """Whether its key is valid for the sequence (see ``invalid_key``), regardless of earlier messages."""
         start = self.ruleset.start
         return start == "auto" or (arrival.key - start) % self.ruleset.step == 0
 
-    def is_one_of_its_numbers(self, number: int) -> bool:
-        """Not one that turned out to lie behind the last before it had its turn."""
+    def is_within_sequence(self, number: int) -> bool:
+        """False if the number turned out to be after the last number before it became ready."""
         return (
             self.last_number is None
             or number <= self.last_number
-            or (self.turn is not None and number <= self.turn)
+            or (self.highest_ready is not None and number <= self.highest_ready)
         )
 
     def is_successor(self, before: Arrival, arrival: Arrival) -> bool:
@@ -256,10 +283,10 @@ class NumberedBuffer(BakingBuffer):
         return key + self.numbering.sign * self.ruleset.step
 
     def declared_lasts(self, message: Message) -> set[int]:
-        """The own number by the flag; ``start + (total - 1) * step`` by the total.
+        """A last flag declares the message's own number. A total declares ``start + (total - 1) * step``.
 
-        A total says nothing under ``start: auto``, where the first number is not known. It is taken as it
-        is: a total of 0 declares that nothing is to come. One that leads beyond 64 bits says nothing.
+        A total of 0 declares an empty sequence. A total is ignored if the result exceeds 64 bits, or with
+        ``start: auto``, where the first number is unknown.
         """
         declared: set[int] = set()
         total = message.arrival.sequence_total
@@ -272,113 +299,114 @@ class NumberedBuffer(BakingBuffer):
         return declared
 
     def declare_last(self, last_number: int, now_us: int) -> None:
-        """The turn of a number that only now is known to be the last may have come before."""
+        """The last number may already be ready when it is declared."""
         super().declare_last(last_number, now_us)
-        self.leave_as_a_whole(now_us)
+        self.release_if_complete(now_us)
 
     def judge(self, message: Message) -> None:
-        """Duplicate, then late, else held until its predecessors have had their turn.
+        """A message is a duplicate, or else late, or else held until its predecessors are ready.
 
-        * A number that has come, whether it is held, released or was bypassed as late, is a duplicate. It
-          is ``conflicting_duplicate`` if the bodies differ (null is a body) and the first is still held
-          at the duplicate's effective arrival. That is judged in event order: a first that is released at
-          the same time, but by an arrival with a later ingest position, is still unreleased.
-          With ``duplicates: replace`` it takes the place of one whose turn has not come.
-        * A number up to the turn that has not come was given up (or, with ``auto``, lies below the first
-          released): late the first time, a duplicate from then on.
+        * A second copy of a number is a duplicate, whether the first is held, released or late.
+        * It is a ``conflicting_duplicate`` if the bodies differ (null counts as a body) and the first is
+          still held at the duplicate's effective arrival. Event order decides ties: the first is still held
+          if the arrival that releases it has the same time but a later ingest position.
+        * With ``duplicates: replace``, it replaces a copy that is not ready.
+        * A new number up to ``highest_ready`` was skipped or, with ``auto``, is below the first release. Its
+          first copy is late, and further copies are duplicates.
         """
-        first = self.first_of_number.setdefault(message.number, message)
+        first = self.first_copies.setdefault(message.number, message)
         if first is not message and self.ruleset.duplicates == "replace" and first in self.unbaked:
-            self.take_place(first, message)
+            self.replace_copy(first, message)
         elif first is not message:
             conflicting = first in self.held and first.arrival.body != message.arrival.body
-            self.settle(message, "bypass", "conflicting_duplicate" if conflicting else "duplicate")
-        elif self.turn is not None and message.number <= self.turn:
-            self.settle(message, "bypass", "late")
+            self.reject(message, "bypass", "conflicting_duplicate" if conflicting else "duplicate")
+        elif self.highest_ready is not None and message.number <= self.highest_ready:
+            self.reject(message, "bypass", "late")
         else:
             self.held.append(message)
-            self.follow(message.effective_us)
+            self.advance(message.effective_us)
 
-    def take_place(self, older: Message, newest: Message) -> None:
-        """``duplicates: replace``: while a number waits for its turn, the newest message of it takes the place of the older.
+    def replace_copy(self, older: Message, newest: Message) -> None:
+        """``duplicates: replace``: until a number is ready, its newest copy replaces the older one.
 
-        The older one is bypassed as ``replaced`` when the newest arrives; its number goes on baking.
+        The older copy is bypassed as ``replaced`` when the newest arrives. The number keeps its deadline.
         """
         newest = replace(newest, baking_since_us=older.baking_since_us)
         self.held[self.held.index(older)] = newest
-        self.first_of_number[newest.number] = newest
-        self.settled[older.position] = Verdict("bypass", "replaced", newest.effective_us)
+        self.first_copies[newest.number] = newest
+        self.final_verdicts[older.position] = Verdict("bypass", "replaced", newest.effective_us)
 
     def drop(self, drop: Drop, now_us: int) -> bool:
-        """A gap that was to be decided about ends with what was above it; what bakes then does so at that moment.
+        """Dropping the messages above an oversized gap resolves the gap. Overdue timers then fire.
 
-        Where the highest is dropped, later numbers are compared with the next below it that is held, or has had its turn.
+        If the highest number is dropped, later numbers are compared with the next lower number that is held
+        or ready.
         """
         self.fire_timers(now_us)
         was_held = any(message.number == self.highest for message in self.unbaked)
         is_applied = super().drop(drop, now_us)
         if was_held and self.highest is not None:
             below = [message.number for message in self.unbaked if message.number <= self.highest]
-            self.highest = max(below, default=self.turn)
-        if is_applied and self.is_left_to_be_decided:
-            self.go_on(now_us)
+            self.highest = max(below, default=self.highest_ready)
+        if is_applied and self.has_oversized_gap:
+            self.resume_timers(now_us)
         return is_applied
 
-    def is_behind_end(self, message: Message) -> bool:
-        """Behind an end by ``partial_after`` is what lies above the highest number that had left or was skipped."""
-        is_above = self.turn is None or message.number > self.turn
-        return super().is_behind_end(message) or (self.has_ended and is_above)
+    def is_after_end(self, message: Message) -> bool:
+        """After a partial release, the end is the highest number that was released or skipped."""
+        is_above = self.highest_ready is None or message.number > self.highest_ready
+        return super().is_after_end(message) or (self.has_ended and is_above)
 
     def forget(self, message: Message) -> None:
-        """Its number counts as not come, as that of a message in conflict does."""
-        del self.first_of_number[message.number]
+        """Its number counts as not received, as after a last conflict."""
+        del self.first_copies[message.number]
 
-    # -- what is published
+    # -- published state
 
     def is_suspended(self, clock_us: int) -> bool:
-        """A gap has baked that ``on_gap`` leaves to be decided: something above it has been held for the bake time.
+        """Whether a message has baked above a gap that ``on_gap`` does not skip.
 
-        Until what is missing has come: the gap after that bakes again.
+        The suspension lasts until the gap is filled. The next gap then bakes as usual.
         """
-        undecided = self.ruleset.on_gap == "suspend" or self.is_left_to_be_decided
+        needs_operator = self.ruleset.on_gap == "suspend" or self.has_oversized_gap
         bake_time_us = self.ruleset.bake_time_us
-        if not undecided or bake_time_us is None or self.next_turn is None:
+        if not needs_operator or bake_time_us is None or self.awaited_number is None:
             return False
         return any(message.baking_since_us + bake_time_us <= clock_us for message in self.unbaked)
 
     def pending_verdict(self, clock_us: int) -> Verdict:
-        """``waiting_for_predecessor``, blocked by the number that is waited for, whatever the bake time.
+        """The reason is ``waiting_for_predecessor``, whatever the bake time.
 
-        Every held message has the same blocker: the number whose turn it is, which is not necessarily the
-        nearest missing one below; of a sequence that leaves as a whole it may lie above. Under ``auto`` nothing is
-        expected before the first release: ``baking``. All that a suspended sequence holds is ``suspended``.
+        The awaited number blocks every held message. It need not be the nearest missing number below the
+        message, and with ``hold`` it may be higher. With ``auto``, nothing is expected before the first
+        release, so the reason is ``baking``. In a suspended sequence, the reason is ``suspended``.
         """
         is_suspended = self.is_suspended(clock_us)
-        if not is_suspended and self.next_expected(self.left_threshold(clock_us)) is None:
+        if not is_suspended and self.next_expected(self.published_threshold(clock_us)) is None:
             return Verdict("pending", "baking", None)
         reason: Reason = "suspended" if is_suspended else "waiting_for_predecessor"
-        return Verdict("pending", reason, None, blocked_by=self.published(self.next_turn))
+        return Verdict("pending", reason, None, blocked_by=self.published(self.awaited_number))
 
     def missing_ranges(self, threshold: int | None) -> tuple[MissingRange, ...]:
-        """Numbers from the start (``auto``: the first released) to the last, or the highest received.
+        """The gaps from the start to the last number or, if that is unknown, to the highest received.
 
-        Those up to the turn have been given up, the others are open; a late number has come, so it
-        splits its range. Before the first release under ``auto`` there is no range to speak of.
+        Gaps up to ``highest_ready`` are skipped, and the others are open. A late number has arrived, so it
+        splits its range. With ``auto``, the first release is the start, and there are no ranges until then.
         """
         step = self.ruleset.step
         low = self.releases[0].number if self.start is None and threshold is not None else self.start
-        high = max(self.first_of_number, default=None) if self.last_number is None else self.last_number
-        if low is None or high is None or self.next_turn is None:
+        high = max(self.first_copies, default=None) if self.last_number is None else self.last_number
+        if low is None or high is None or self.awaited_number is None:
             return ()
-        given_up: GapStatus = "stood_in" if self.ruleset.on_gap == "stand_in" else "skipped"
-        received = sorted(number for number in self.first_of_number if low <= number <= high)
+        skipped_status: GapStatus = "stood_in" if self.ruleset.on_gap == "stand_in" else "skipped"
+        received = sorted(number for number in self.first_copies if low <= number <= high)
         gaps: list[MissingRange] = []
         expected = low
         for number in [*received, high + step]:
             if number > expected:
-                has_ended = self.has_ended or self.begun_again_us is not None
-                is_given_up = has_ended or expected < self.next_turn
-                status = given_up if is_given_up else "open"
+                has_ended = self.has_ended or self.restarted_us is not None
+                is_skipped = has_ended or expected < self.awaited_number
+                status = skipped_status if is_skipped else "open"
                 gaps.append(MissingRange(expected, number - step, status))
             expected = number + step
         return tuple(gaps)

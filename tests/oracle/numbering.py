@@ -1,10 +1,10 @@
-"""From the key of a message to the number it is ordered by, which always counts up, and back."""
+"""Converts between a message's key and the ascending number that it is ordered by."""
 
 from .contract import SECOND_PARTS, Ruleset
 
 
 class Numbering:
-    """Keys that count up are their own numbers; those that count down are read with their sign changed."""
+    """An ascending key is its own number. A descending key is negated."""
 
     def __init__(self, ruleset: Ruleset) -> None:
         self.sign = -1 if ruleset.order == "descending" else 1
@@ -18,12 +18,12 @@ class Numbering:
         return self.sign * number
 
     def after(self, before: "Numbering") -> "Numbering":
-        """The numbering of the next epoch, after that of the one before it: it begins again."""
+        """The numbering of a new epoch, given that of the previous one. By default it restarts."""
         return self
 
 
-class PartedNumbering(Numbering):
-    """Keys of two parts, the second of which is ordered the other way."""
+class TwoPartNumbering(Numbering):
+    """Two-part keys whose second part has its own direction."""
 
     def __init__(self, ruleset: Ruleset) -> None:
         super().__init__(ruleset)
@@ -39,37 +39,37 @@ class PartedNumbering(Numbering):
 
 
 class SerialNumbering(Numbering):
-    """``wrap_at``: counters that begin again at ``wrap_to`` go on counting (RFC 1982, serial number arithmetic).
+    """``wrap_at``: extends a counter that wraps to ``wrap_to`` (RFC 1982, serial number arithmetic).
 
-    From one arrival to the next a counter is taken to have moved by less than half its range, forwards or backwards.
-    Before the first arrival it stood at ``start``; with ``auto`` the first arrival is where it stands. Exactly half
-    the range is neither way (RFC 1982 leaves it undefined, and so does the documentation): taken as backwards.
+    Between two arrivals, the counter is assumed to move by less than half its range, forwards or backwards.
+    Its initial value is ``start`` or, with ``auto``, the first arrival. A move of exactly half the range
+    counts as backwards. Neither RFC 1982 nor the documentation defines that case.
     """
 
     def __init__(self, ruleset: Ruleset, wrap_at: int) -> None:
         super().__init__(ruleset)
         self.range = wrap_at - ruleset.wrap_to
-        self.stands_at = None if ruleset.start == "auto" else ruleset.start
+        self.current = None if ruleset.start == "auto" else ruleset.start
 
     def number_of(self, key: int) -> int:
-        """Where the counter has got to with this message."""
-        if self.stands_at is None:
-            self.stands_at = key
-        forwards = (key - self.stands_at) % self.range
+        """The extended number of this message."""
+        if self.current is None:
+            self.current = key
+        forwards = (key - self.current) % self.range
         backwards = self.range - forwards
-        self.stands_at += forwards if forwards < backwards else -backwards
-        return self.stands_at
+        self.current += forwards if forwards < backwards else -backwards
+        return self.current
 
 
 class ArrivalNumbering(Numbering):
-    """``key_type: arrival``: what comes is counted, 1, 2, 3 …, through all epochs, whatever becomes of it."""
+    """``key_type: arrival``: arrivals are numbered 1, 2, 3 … across all epochs, whatever their verdicts."""
 
     def __init__(self, ruleset: Ruleset) -> None:
         super().__init__(ruleset)
         self.count = 0
 
     def number_of(self, key: int) -> int:
-        """One more than that of the message before."""
+        """The previous message's number plus one."""
         self.count += 1
         return self.count
 
@@ -78,30 +78,30 @@ class ArrivalNumbering(Numbering):
 
 
 class WindowNumbering(Numbering):
-    """Counters that wrap, and are compared with the highest of their epoch; at first with the one expected.
+    """Extends a wrapping counter relative to its epoch's highest number, or initially to the expected number.
 
-    Up to ``backward`` behind it, or up to ``forward`` ahead of it, counted round. What is neither lies where it is nearer;
-    where both ways are as far, behind (RFC 1982 leaves that open).
+    A counter may be up to ``backward`` behind or ``forward`` ahead, modulo the range. Outside that window,
+    the shorter distance wins. A tie counts as behind (RFC 1982 leaves it undefined).
     """
 
     def __init__(self, ruleset: Ruleset, wrap_at: int) -> None:
         super().__init__(ruleset)
         self.range = wrap_at - ruleset.wrap_to
         self.backward, self.forward = ruleset.window
-        self.stands_at = None if ruleset.start == "auto" else ruleset.start
+        self.current = None if ruleset.start == "auto" else ruleset.start
 
     def number_of(self, key: int) -> int:
-        if self.stands_at is None:
+        if self.current is None:
             return key
         assert self.backward is not None
         assert self.forward is not None
-        ahead = (key - self.stands_at) % self.range
+        ahead = (key - self.current) % self.range
         behind = self.range - ahead
         if behind <= self.backward:
-            return self.stands_at - behind
+            return self.current - behind
         if ahead <= self.forward or ahead < behind:
-            return self.stands_at + ahead
-        return self.stands_at - behind
+            return self.current + ahead
+        return self.current - behind
 
 
 def numbering_of(ruleset: Ruleset) -> Numbering:
@@ -109,4 +109,4 @@ def numbering_of(ruleset: Ruleset) -> Numbering:
         return ArrivalNumbering(ruleset)
     if ruleset.wrap_at is not None:
         return (WindowNumbering if ruleset.compares else SerialNumbering)(ruleset, ruleset.wrap_at)
-    return Numbering(ruleset) if ruleset.second_order is None else PartedNumbering(ruleset)
+    return Numbering(ruleset) if ruleset.second_order is None else TwoPartNumbering(ruleset)

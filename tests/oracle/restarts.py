@@ -12,9 +12,9 @@ from .numbering import WindowNumbering
 
 
 class RestartBuffer(EpochBuffer):
-    """Buffers one after the other, each begun by a restart or by ``reopen``.
+    """One buffer per epoch. A restart or ``reopen`` starts the next epoch.
 
-    ``candidate`` is a number outside of what its epoch may have, until it is known which epoch it is of.
+    ``candidate`` is a message outside the current epoch's window. It waits until its epoch is known.
     """
 
     def __init__(self, new_buffer: Callable[[], Buffer], ruleset: Ruleset) -> None:
@@ -32,23 +32,24 @@ class RestartBuffer(EpochBuffer):
     # -- events
 
     def accept(self, landed: Landed) -> None:
-        """One arrival.
+        """Judges one arrival.
 
-        * What confirms the candidate opens an epoch at its own arrival, and both are of it; any other arrival has the
-          candidate judged just before it.
-        * Then an arrival that ends a silence, or that repeats a number with another body, opens an epoch.
-        * One that is outside of what its epoch may have is the next candidate.
-        * What has no key (``invalid_key``) is no number of the sequence: it confirms nothing and ends nothing.
+        * If it confirms the candidate, an epoch opens at its arrival and contains both. Otherwise the
+          candidate is judged just before it.
+        * It then opens an epoch if it ends a period of inactivity, or duplicates a number with a different
+          body.
+        * If it is outside the epoch's window, it becomes the next candidate.
+        * A message with an ``invalid_key`` is not part of the sequence. It confirms nothing and ends nothing.
         """
         assert isinstance(landed.arrival, Arrival)
         self.fire_timers(landed.effective_us)
         if not self.newest.has_key(landed.arrival):
             self.judge(landed)
             return
-        silent_since_us, self.arrived_us = self.arrived_us, landed.effective_us
+        inactive_since_us, self.arrived_us = self.arrived_us, landed.effective_us
         candidate, self.candidate = self.candidate, None
         if candidate is not None and self.confirms(candidate, landed):
-            self.begin_again(candidate, landed.effective_us)
+            self.restart(candidate, landed.effective_us)
             self.judge(self.moved(candidate, landed.effective_us))
             self.judge(landed)
             return
@@ -56,18 +57,18 @@ class RestartBuffer(EpochBuffer):
             self.judge_candidate(candidate, landed.effective_us)
             # Without a bake time it is ready at once, and may have ended the epoch.
             self.newest.fire_timers(landed.effective_us)
-        begins = self.ends_a_silence(silent_since_us, landed) or self.repeats_what_is_held(landed)
-        if begins and self.would_be_taken(landed):
-            self.begin_again(landed, landed.effective_us)
+        begins = self.ends_inactivity(inactive_since_us, landed) or self.conflicts_with_held(landed)
+        if begins and self.can_restart(landed):
+            self.restart(landed, landed.effective_us)
             self.judge(landed)
             return
-        if self.is_outside(landed) and self.would_be_taken(landed):
+        if self.is_outside(landed) and self.can_restart(landed):
             self.candidate = landed
             return
         self.reopen_or_judge(landed)
 
     def fire_timers(self, until_us: int) -> None:
-        """Bake timers, one moment after the other: a candidate waits for ``within``, and not past the end of its epoch."""
+        """Fires bake timers in time order. A candidate waits until ``within`` has passed or its epoch ends."""
         while self.candidate is not None:
             due_us = self.candidate_due_us()
             baked_us = self.next_baked_us()
@@ -97,16 +98,17 @@ class RestartBuffer(EpochBuffer):
         return min(message.effective_us for message in newest.unbaked) + newest.bake_time_us
 
     def drop(self, drop: Drop, now_us: int) -> bool:
-        """Of the newest epoch. A candidate is of none, and goes on waiting.
+        """Drops messages of the newest epoch. A candidate has no epoch, so it keeps waiting.
 
-        Not where numbers are compared and a gap may be too large to be stood in for (docs/decisions/0025).
+        A drop does not apply if numbers are compared and a gap can exceed ``max_stand_ins``
+        (docs/decisions/0025).
         """
         if self.ruleset.compares and self.ruleset.on_gap == "stand_in":
             return False
         self.fire_timers(now_us)
         return self.newest.drop(drop, now_us)
 
-    # -- what a number is
+    # -- classifying an arrival
 
     def confirms(self, candidate: Landed, landed: Landed) -> bool:
         """Whether it is the candidate's successor."""
@@ -114,16 +116,16 @@ class RestartBuffer(EpochBuffer):
         assert isinstance(landed.arrival, Arrival)
         return self.newest.is_successor(candidate.arrival, landed.arrival)
 
-    def ends_a_silence(self, since_us: int | None, landed: Landed) -> bool:
+    def ends_inactivity(self, since_us: int | None, landed: Landed) -> bool:
         silence_us = self.ruleset.restart_silence_us
         return (
             silence_us is not None and since_us is not None and landed.effective_us >= since_us + silence_us
         )
 
-    def repeats_what_is_held(self, landed: Landed) -> bool:
-        """Its number has come with another body, and is still held."""
+    def conflicts_with_held(self, landed: Landed) -> bool:
+        """Whether a held message has the same number and a different body."""
         message = self.as_message(landed)
-        first = self.newest.first_of_number.get(message.number)
+        first = self.newest.first_copies.get(message.number)
         return (
             self.ruleset.restart_repeat
             and first is not None
@@ -132,7 +134,7 @@ class RestartBuffer(EpochBuffer):
         )
 
     def is_outside(self, landed: Landed) -> bool:
-        """Outside of what the epoch may have: compared with its highest, at first with the number that is expected."""
+        """Whether it is outside the window around the epoch's highest number, or initially around the expected number."""
         newest = self.newest
         reference = self.reference
         if not self.ruleset.restarts or reference is None:
@@ -153,8 +155,8 @@ class RestartBuffer(EpochBuffer):
         newest = self.newest
         return newest.start if newest.highest is None else newest.highest
 
-    def would_be_taken(self, landed: Landed) -> bool:
-        """Whether an epoch that began with it would hold it: it does not declare a last number that it is beyond, nor two."""
+    def can_restart(self, landed: Landed) -> bool:
+        """Whether it could start an epoch. It must declare at most one last number, and not lie beyond it."""
         empty = self.buffer_from(landed)
         message = empty.message_of(landed)
         declared = empty.declared_lasts(message)
@@ -169,19 +171,22 @@ class RestartBuffer(EpochBuffer):
         assert landed.arrival.key is not None
         number = buffer.numbering.sign * landed.arrival.key
         if isinstance(buffer.numbering, WindowNumbering):
-            buffer.numbering.stands_at = number
+            buffer.numbering.current = number
         buffer.begin_at(number)
         return buffer
 
-    def begin_again(self, first: Landed, now_us: int) -> None:
-        """The old epoch ends, unless it has, and the new one begins."""
+    def restart(self, first: Landed, now_us: int) -> None:
+        """Closes the current epoch if it is open, and starts a new one."""
         self.newest.fire_timers(now_us)
         if self.newest.closed_at_us(now_us) is None:
-            self.newest.give_way(now_us)
+            self.newest.close_for_restart(now_us)
         self.epochs.append(self.buffer_from(first))
 
     def judge_candidate(self, candidate: Landed, now_us: int, precedes_timers: bool = False) -> None:
-        """It was no new beginning: judged in the old epoch as if it came now; no later number is compared with it."""
+        """Judges an unconfirmed candidate in the old epoch as if it arrived now.
+
+        Later numbers are not compared with it.
+        """
         self.reopen_or_judge(self.moved(candidate, now_us, precedes_timers, counts=False))
 
     def moved(
@@ -190,44 +195,44 @@ class RestartBuffer(EpochBuffer):
         return replace(landed, effective_us=now_us, precedes_timers=precedes_timers, counts=counts)
 
     def reopen_or_judge(self, landed: Landed) -> None:
-        """``reopen``: what comes after an end opens an epoch, but for ``reopen_after`` not a number that has come."""
+        """``reopen``: an arrival after the end opens an epoch, unless it is a duplicate within ``reopen_after``."""
         if not landed.precedes_timers:
             self.newest.fire_timers(landed.effective_us)
         closed_us = self.newest.closed_at_us(landed.effective_us)
-        if self.ruleset.reopen and closed_us is not None and self.is_taken_anew(landed):
+        if self.ruleset.reopen and closed_us is not None and self.can_reopen(landed):
             after_us = self.ruleset.reopen_after_us
             number = self.as_message(landed).number
-            is_repeat = (
+            is_duplicate = (
                 after_us is not None
                 and landed.effective_us < closed_us + after_us
-                and number in self.newest.first_of_number
-                and self.newest.is_one_of_its_numbers(number)
+                and number in self.newest.first_copies
+                and self.newest.is_within_sequence(number)
             )
-            if not is_repeat:
+            if not is_duplicate:
                 self.epochs.append(self.new_buffer())
                 landed = replace(landed, counts=True)
         self.judge(landed)
 
-    def is_taken_anew(self, landed: Landed) -> bool:
+    def can_reopen(self, landed: Landed) -> bool:
         empty = self.new_buffer()
-        return super().is_taken_anew(landed) and not empty.is_too_far_ahead(empty.message_of(landed))
+        return super().can_reopen(landed) and not empty.is_too_far_ahead(empty.message_of(landed))
 
     def judge(self, landed: Landed) -> None:
         self.epoch_of[landed.position] = len(self.epochs)
         self.newest.accept(self.numbered(landed))
 
     def as_message(self, landed: Landed) -> Message:
-        """What it would be in the newest epoch, which stays as it is."""
+        """The message as the newest epoch would number it. The epoch is not changed."""
         numbered = self.numbered(landed)
         trial = copy(self.newest)
         trial.numbering = deepcopy(trial.numbering)
         return trial.message_of(numbered)
 
     def numbered(self, landed: Landed) -> Landed:
-        """Its counter goes on from the highest of its epoch."""
+        """Prepares to extend its counter from the epoch's highest number."""
         numbering = self.newest.numbering
         if isinstance(numbering, WindowNumbering):
-            numbering.stands_at = self.reference
+            numbering.current = self.reference
         return landed
 
     def snapshot(self, clock_us: int, landed: Iterable[Landed]) -> Snapshot:

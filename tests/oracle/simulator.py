@@ -1,15 +1,22 @@
 """Event-by-event simulator of one sequence, written from the ordering rules and not from the SQL.
 
-Messages arrive one after another; there is a buffer of held messages, timers, a threshold (the highest released key)
-and, for ``key_type: sequence``, a next expected number. The closed form is deliberately not used
-here: ``closed_form.py`` has it, and tests compare the two. How a mode decides is in one class each: ``numbered.py``
-(numbers that follow each other, every ``on_gap``, ``hold``), ``baking.py`` (keys of which only the order is known,
-claims), ``sessions.py``, ``fifo.py`` (no keys at all). What all share (last numbers, room, heartbeat, what is published)
-is in ``buffer.py``, keys that count down or wrap in ``numbering.py``, sequences that begin again in ``epochs.py`` (once they
-have closed) and ``restarts.py`` (as their senders do), the types in ``contract.py``.
+Messages arrive one at a time. The state is a buffer of held messages, timers, a threshold (the highest
+released key) and, for ``key_type: sequence``, a next expected number. The simulator deliberately avoids the
+formulas of ``closed_form.py``, and tests compare the two.
 
-Not covered: routing and decoding (``undecodable``, missing keys, messages no ruleset matches), acknowledgements,
-expiry, and the bound on remembered skipped ranges (``resequencer__max_skipped_ranges``).
+* ``contract.py``: the types.
+* ``buffer.py``: the shared rules (last numbers, ``session_size``, heartbeats, published state).
+* ``numbered.py``: contiguous numbers, with every ``on_gap`` and ``hold``.
+* ``baking.py``: sorted keys and claims.
+* ``linked.py``: ``previous`` and ``span_to``.
+* ``sessions.py``: session windows.
+* ``fifo.py``: messages without keys.
+* ``numbering.py``: keys that count down or wrap.
+* ``epochs.py``: sequences that reopen after closing.
+* ``restarts.py``: senders that restart.
+
+It does not cover routing and decoding (``undecodable``, missing keys, messages that match no ruleset),
+acknowledgements, expiry, or the limit on stored skipped ranges (``resequencer__max_skipped_ranges``).
 """
 
 from collections.abc import Sequence
@@ -28,7 +35,7 @@ from .sessions import SessionBuffer
 
 
 def buffer_for(ruleset: Ruleset) -> Buffer:
-    """The way of ordering that a ruleset asks for."""
+    """The buffer for a ruleset's algorithm."""
     if ruleset.session_timeout_us is not None:
         return SessionBuffer(ruleset, session_timeout_us=ruleset.session_timeout_us)
     if ruleset.key_type == "arrival":
@@ -38,8 +45,7 @@ def buffer_for(ruleset: Ruleset) -> Buffer:
     return NumberedBuffer(ruleset) if ruleset.key_type == "sequence" else OrderedBuffer(ruleset)
 
 
-# Where a drop stands among what counts at one time: before what arrives; one that came too late for its time, after all that was
-# known before.
+# A drop precedes the arrivals with the same time. A drop that landed late follows all events known before it.
 BEFORE_ARRIVALS = -1
 AFTER_ALL = 1_000_000
 
@@ -50,21 +56,19 @@ def simulate(
     moments: Sequence[Moment] | None = None,
     dropped: Sequence[tuple[Moment, Drop]] | None = None,
 ) -> Result:
-    """Put the arrivals of one sequence back in order, run by run.
+    """Puts the arrivals of one sequence back in order, run by run.
 
-    Decisions about time:
-
-    * the effective arrival is ``arrived_at``, or the clock of the run before the one that took the message
-      in where that is later; the first run clamps nothing; ``moments``: when they came is known from before;
-    * an arrival time more than ``max_ahead`` after the clock of the run that takes the message in is not believed: it came
-      at that clock. In event order it stands where its arrival time says, among what came then;
-    * a run judges every message whose effective arrival its clock has reached, in event order; later ones
-      are pending, ``after_clock``, and keep their ingest position until a clock reaches them. Nothing about
-      such a message is judged yet, not even an ``invalid_key``;
-    * an event at exactly the clock belongs to the run: arrivals with ``a == clock`` are judged and timers
-      due at the clock fire (a message is pending only if its release time is after the clock);
-    * a run with a bake time of its own has it from the moment after the clock before on: what it makes due earlier is due
-      then, after all that came at that clock.
+    * The effective arrival is ``arrived_at`` or the previous run's clock, whichever is later. In the first
+      run it is ``arrived_at``. If ``moments`` is given, those stored moments are used instead.
+    * If ``arrived_at`` is more than ``max_ahead`` after the ingesting run's clock, that clock is the
+      effective arrival. ``arrived_at`` still orders the message among others with that effective arrival.
+    * A run judges, in event order, every message whose effective arrival its clock has reached. Later
+      messages are pending as ``after_clock``, and keep their ingest position. They are not checked yet, even
+      for an ``invalid_key``.
+    * An event at exactly the clock belongs to the run: arrivals with ``a == clock`` are judged, and timers
+      due at the clock fire. A message is pending only if its release time is after the clock.
+    * A run's own bake time applies from just after the previous clock. Timers that become overdue fire then,
+      after all arrivals at that clock.
     """
     if not runs:
         raise ValueError("there is no state before the first run")
@@ -73,7 +77,7 @@ def simulate(
         buffer = RestartBuffer(partial(buffer_for, ruleset), ruleset)
     elif ruleset.reopen:
         buffer = EpochBuffer(partial(buffer_for, ruleset))
-    repeats: dict[int, Verdict] = {}
+    duplicates: dict[int, Verdict] = {}
     firsts_us: dict[str, int] = {}
     landed: list[Landed] = []
     waiting: list[Landed] = []
@@ -120,15 +124,15 @@ def simulate(
                 first_us = firsts_us.get(message.arrival.message_id)
                 if ruleset.unique_ids_us is not None and has_key(ruleset, message.arrival):
                     if first_us is not None and message.effective_us < first_us + ruleset.unique_ids_us:
-                        repeats[message.position] = Verdict("bypass", "duplicate", message.effective_us)
+                        duplicates[message.position] = Verdict("bypass", "duplicate", message.effective_us)
                         continue
                     firsts_us[message.arrival.message_id] = message.effective_us
                 buffer.accept(message)
             else:
                 break
         buffer.fire_timers(run.clock_us)
-        buffer.make_room(run.clock_us)
-        snapshots.append(with_repeats(buffer.snapshot(run.clock_us, landed), landed, repeats))
+        buffer.enforce_session_size(run.clock_us)
+        snapshots.append(with_duplicates(buffer.snapshot(run.clock_us, landed), landed, duplicates))
         clock_before = run.clock_us
     return Result(tuple(snapshots), tuple(message.event_order for message in landed), tuple(drops))
 
@@ -141,18 +145,18 @@ def has_key(ruleset: Ruleset, arrival: Arrival | Claim) -> bool:
     return (buffer if isinstance(buffer, NumberedBuffer) else NumberedBuffer(ruleset)).has_key(arrival)
 
 
-def with_repeats(snapshot: Snapshot, landed: Sequence[Landed], repeats: dict[int, Verdict]) -> Snapshot:
-    """``unique_ids``: beside what came of the others, the same id again within it, which counts for nothing else."""
+def with_duplicates(snapshot: Snapshot, landed: Sequence[Landed], duplicates: dict[int, Verdict]) -> Snapshot:
+    """``unique_ids``: adds the verdicts of duplicate ids to a snapshot. These messages have no other effect."""
     verdicts = [
-        repeats.get(one.position, verdict) for one, verdict in zip(landed, snapshot.verdicts, strict=True)
+        duplicates.get(one.position, verdict) for one, verdict in zip(landed, snapshot.verdicts, strict=True)
     ]
     return replace(snapshot, verdicts=tuple(verdicts))
 
 
 def rebuild(ruleset: Ruleset, runs: Sequence[Run]) -> Result:
-    """What a full refresh at the last clock decides: one run over the moments that the runs had stored.
+    """The result of a full refresh at the last clock: one run over the stored moments.
 
-    Of runs with bake times of their own it replays each.
+    If runs have their own bake times, each run is replayed.
     """
     if any(run.bake_time_us is not None for run in runs):
         return simulate(ruleset, runs)

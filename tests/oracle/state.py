@@ -31,7 +31,7 @@ def history(versions, columns, filled=(), start=None, truncates=(), track=None):
 
 
 def _in_order(versions, columns):
-    """Given ids order tied versions. Without ids, the order of arrival does. A duplicate is no version."""
+    """Message ids break ties between versions. Without ids, arrival order does. Duplicates are removed."""
     ordered = []
     for version in sorted(versions, key=lambda one: (one["epoch"], one["key"], one.get("message_id") or "")):
         identity = ["message_id"] if version.get("message_id") else ["is_deleted", *columns]

@@ -48,7 +48,7 @@ def random_arrivals(chance: random.Random, ruleset: Ruleset, ties: bool, last: b
 def both(
     ruleset: Ruleset, arrivals: list[Arrival], clock_us: int, readings: Readings | None = None
 ) -> tuple[list[Verdict], list[Verdict]]:
-    """What the simulator says, and what the closed form says."""
+    """The verdicts of the simulator and of the closed form."""
     result = simulate(ruleset, [Run(clock_us, tuple(arrivals))])
     formula = evaluate(ruleset, arrivals, result.moments, clock_us, readings)
     return list(result.verdicts), formula
@@ -100,8 +100,8 @@ def test_agreement_on_sliding_sessions(case: Case) -> None:
 
 
 @pytest.mark.parametrize("ties", [False, True], ids=["no_ties", "ties"])
-def test_the_literal_formula_needs_no_reading_beyond_static_equals_and_tied_conflicts(ties: bool) -> None:
-    """Without last flags: literally right for finite and infinite T, but for a repeat in a tie."""
+def test_the_literal_formula_differs_only_for_static_equal_keys_and_tied_conflicts(ties: bool) -> None:
+    """Without last flags, the literal formula is right for finite and infinite T, except for a tied duplicate."""
     chance = random.Random(7)
     literal = Readings(False, False, False)
     for _ in range(RANDOM_CASES):
@@ -117,8 +117,8 @@ def test_the_literal_formula_needs_no_reading_beyond_static_equals_and_tied_conf
                 assert verdict == other, (ruleset, arrivals)
 
 
-def test_literally_static_mode_releases_an_equal_key() -> None:
-    """``k_j > k`` passes an equal key; the text ("equal too") bypasses it."""
+def test_the_literal_formula_releases_an_equal_key_in_static_mode() -> None:
+    """``k_j > k`` releases an equal key, but the written rule ("equal too") bypasses it."""
     arrivals = [Arrival("a", 8, 0), Arrival("b", 8, 12)]
     simulated, formula = both(
         Ruleset("long", bake_time_us=0), arrivals, 20, Readings(static_equal_is_late=False)
@@ -127,8 +127,8 @@ def test_literally_static_mode_releases_an_equal_key() -> None:
     assert formula[1] == Verdict("released", None, 12, 2)
 
 
-def test_literally_a_repeat_in_the_moment_of_release_is_no_conflict() -> None:
-    """By time the first is released at 5, but what releases it comes after the repeat in event order."""
+def test_the_literal_formula_misses_a_conflict_at_the_release_time() -> None:
+    """The first copy is released at 5, but by an arrival that follows the duplicate in event order."""
     arrivals = [Arrival("a", 2, 4, "x"), Arrival("b", 2, 5, "y"), Arrival("c", 1, 5)]
     simulated, formula = both(Ruleset(), arrivals, 20, Readings(conflict_in_event_order=False))
     assert simulated[1].reason == "conflicting_duplicate"
@@ -136,10 +136,10 @@ def test_literally_a_repeat_in_the_moment_of_release_is_no_conflict() -> None:
 
 
 @pytest.mark.parametrize("key_type", ["sequence", "long"])
-def test_literally_a_number_cut_off_by_the_last_still_bakes_others(
+def test_the_literal_formula_lets_a_number_after_the_last_bake_others(
     key_type: Literal["sequence", "long"],
 ) -> None:
-    """9 becomes ``after_last`` at 5: what is left waits for its own timer, not for that of 9."""
+    """9 becomes ``after_last`` at 5. The remaining message waits for its own timer, not for the timer of 9."""
     arrivals = [Arrival("a", 9, 0), Arrival("b", 4, 5, is_last=True)]
     ruleset = Ruleset(key_type, bake_time_us=10)
     simulated, formula = both(ruleset, arrivals, 30, Readings(cut_numbers_do_not_bake=False))
@@ -148,10 +148,10 @@ def test_literally_a_number_cut_off_by_the_last_still_bakes_others(
 
 
 @pytest.mark.parametrize("key_type", ["sequence", "long"])
-def test_literally_a_number_cut_off_by_the_last_makes_others_late(
+def test_the_literal_formula_lets_a_number_after_the_last_make_others_late(
     key_type: Literal["sequence", "long"],
 ) -> None:
-    """Literally 3 would be late although nothing has been released: there is no threshold it is late for."""
+    """The literal formula makes 3 late, although nothing has been released and so there is no threshold."""
     arrivals = [Arrival("a", 9, 0), Arrival("b", 4, 9, is_last=True), Arrival("c", 3, 12)]
     ruleset = Ruleset(key_type, bake_time_us=10)
     simulated, formula = both(ruleset, arrivals, 11 + 1, Readings(cut_numbers_do_not_bake=False))

@@ -18,7 +18,10 @@ pytestmark = needs_outside_data
 
 @pytest.fixture(scope="module")
 def sequences() -> list[list[Arrival]]:
-    """The uplinks by device session, in order of reception, without bodies (repeats differ in reception)."""
+    """The uplinks by device session, in order of reception.
+
+    Bodies are omitted, as duplicates differ in reception data.
+    """
     grouped: dict[tuple[str, str], list[Arrival]] = defaultdict(list)
     with gzip.open(UPLINKS, "rt", encoding="utf-8") as lines:
         for number, line in enumerate(lines):

@@ -35,7 +35,7 @@ MODES = st.one_of(mode_rulesets(), mode_rulesets(), reopening_rulesets())
 
 
 def followed_rulesets() -> st.SearchStrategy[Ruleset]:
-    """All whose verdicts do not depend on when runs are, also of sequences that begin again."""
+    """All rulesets whose verdicts are independent of the runs' clocks, including those with epochs."""
     return st.one_of(
         mode_rulesets(),
         mode_rulesets(),
@@ -48,7 +48,7 @@ def followed_rulesets() -> st.SearchStrategy[Ruleset]:
 
 
 def of_the_sequence(snapshot: Snapshot) -> Snapshot:
-    """What does not go by the order of landing."""
+    """The parts of a snapshot that are independent of the landing order."""
     earlier = tuple(map(of_the_sequence, snapshot.earlier))
     return replace(snapshot, verdicts=(), numbers=(), epochs=(), earlier=earlier)
 
@@ -294,7 +294,7 @@ def test_what_suspends_waits_and_what_stands_in_skips(case: Case) -> None:
     else:
         ruleset = replace(ruleset, max_stand_ins=2**65)
         simpler = replace(ruleset, on_gap="skip")
-        # So many placeholders nobody counts out.
+        # Wider gaps would need too many stand-ins.
         keys = [one.key or 0 for one in case.landed]
         assume(not keys or max(map(abs, keys)) - min(map(abs, keys)) < 1_000)
         assume(isinstance(ruleset.start, str) or all(abs(key - ruleset.start) < 1_000 for key in keys))

@@ -21,13 +21,13 @@ NEVER_US = 10_000_000_000_000_000
 def one_run(
     ruleset: Ruleset, *arrivals: tuple[int, int] | tuple[int, int, str], clock: int = NEVER_US
 ) -> Result:
-    """(number, when it arrives) or (number, when, body)."""
+    """Each arrival is (number, time) or (number, time, body)."""
     landed = [Arrival(f"{n}", a[0], a[1], a[2] if len(a) > 2 else None) for n, a in enumerate(arrivals)]
     return simulate(ruleset, [Run(clock, tuple(landed))])
 
 
-def told(result: Result) -> list[str]:
-    """Of each arrival its epoch, what came of it and when."""
+def summary(result: Result) -> list[str]:
+    """The epoch, verdict and event time of each arrival."""
     return [
         f"{epoch or '-'} {verdict.reason or verdict.outcome}"
         + ("" if verdict.event_time_us is None else f" @{verdict.event_time_us}")
@@ -38,9 +38,9 @@ def told(result: Result) -> list[str]:
 BACKWARD = Ruleset(start="auto", bake_time_us=5, restart_backward=3)
 
 
-def test_a_number_far_behind_opens_an_epoch_once_its_successor_has_come() -> None:
+def test_a_number_far_behind_opens_an_epoch_once_its_successor_arrives() -> None:
     result = one_run(BACKWARD, (48, 1), (49, 2), (52, 3), (0, 4), (1, 6), (2, 7))
-    assert told(result) == [
+    assert summary(result) == [
         "1 released @6", "1 released @6", "1 released @6", "2 released @6", "2 released @6", "2 released @7",
     ]  # fmt: skip
     assert result.final.earlier[0].closed_by == "restart"
@@ -50,40 +50,40 @@ def test_a_number_far_behind_opens_an_epoch_once_its_successor_has_come() -> Non
     ]
 
 
-def test_below_what_opened_an_epoch_is_late_or_before_its_start() -> None:
-    assert told(one_run(BACKWARD, (48, 1), (5, 10), (6, 11), (4, 12)))[3] == "2 late @12"
+def test_a_number_below_the_first_of_an_epoch_is_late_or_before_start() -> None:
+    assert summary(one_run(BACKWARD, (48, 1), (5, 10), (6, 11), (4, 12)))[3] == "2 late @12"
     fixed = Ruleset(start=1, restart_backward=3)
-    assert told(one_run(fixed, (1, 1), (2, 2), (3, 3), (4, 4), (5, 5), (6, 6), (2, 7), (3, 8), (1, 9)))[6:] == [
+    assert summary(one_run(fixed, (1, 1), (2, 2), (3, 3), (4, 4), (5, 5), (6, 6), (2, 7), (3, 8), (1, 9)))[6:] == [
         "2 released @8", "2 released @8", "2 before_start @9",
     ]  # fmt: skip
 
 
-def test_a_candidate_that_is_not_confirmed_is_judged_just_before_what_comes() -> None:
+def test_an_unconfirmed_candidate_is_judged_just_before_the_next_arrival() -> None:
     result = one_run(BACKWARD, (48, 1), (10, 10), (49, 12), (60, 13), clock=100)
-    assert told(result) == ["1 released @6", "1 late @12", "1 released @12", "1 released @18"]
-    assert told(one_run(BACKWARD, (48, 1), (10, 10), clock=100))[1] == "- awaiting_confirmation"
+    assert summary(result) == ["1 released @6", "1 late @12", "1 released @12", "1 released @18"]
+    assert summary(one_run(BACKWARD, (48, 1), (10, 10), clock=100))[1] == "- awaiting_confirmation"
 
 
-def test_a_candidate_waits_no_longer_than_within_and_than_its_epoch() -> None:
+def test_a_candidate_waits_until_within_passes_or_its_epoch_ends() -> None:
     ruleset = Ruleset(start="auto", bake_time_us=5, restart_backward=3, restart_within_us=4)
-    assert told(one_run(ruleset, (48, 1), (10, 10), (11, 13)))[1:] == ["2 released @13", "2 released @13"]
-    assert told(one_run(ruleset, (48, 1), (10, 10), (11, 14)))[1] == "1 late @14"
+    assert summary(one_run(ruleset, (48, 1), (10, 10), (11, 13)))[1:] == ["2 released @13", "2 released @13"]
+    assert summary(one_run(ruleset, (48, 1), (10, 10), (11, 14)))[1] == "1 late @14"
 
 
-def test_silence_and_repeat_take_effect_at_once() -> None:
+def test_inactivity_and_a_conflicting_duplicate_restart_at_once() -> None:
     silent = Ruleset(start="auto", bake_time_us=2, restart_silence_us=10)
-    assert told(one_run(silent, (5, 1), (6, 2), (3, 12), (4, 13))) == [
+    assert summary(one_run(silent, (5, 1), (6, 2), (3, 12), (4, 13))) == [
         "1 released @3", "1 released @3", "2 released @12", "2 released @13",
     ]  # fmt: skip
     repeat = Ruleset(hold="whole_sequence", restart_repeat=True)
-    assert told(one_run(repeat, (1, 1, "a"), (1, 2, "a"), (1, 3, "b"), clock=9)) == [
+    assert summary(one_run(repeat, (1, 1, "a"), (1, 2, "a"), (1, 3, "b"), clock=9)) == [
         "1 expired @1", "1 duplicate @2", "2 waiting_for_predecessor",
     ]  # fmt: skip
 
 
-def test_a_candidate_that_is_confirmed_by_the_end_of_a_silence_opens_the_epoch() -> None:
+def test_a_candidate_confirmed_after_inactivity_opens_the_epoch() -> None:
     ruleset = Ruleset(start="auto", bake_time_us=2, restart_backward=3, restart_silence_us=10)
-    assert told(one_run(ruleset, (50, 1), (1, 5), (2, 15), (3, 16)))[1:] == [
+    assert summary(one_run(ruleset, (50, 1), (1, 5), (2, 15), (3, 16)))[1:] == [
         "2 released @15", "2 released @15", "2 released @16",
     ]  # fmt: skip
 
@@ -95,7 +95,7 @@ def test_extended_numbers_of_an_epoch_begin_at_its_counter() -> None:
     assert result.final.epochs == (1, 1, 1, 1, 2, 2)
 
 
-def test_what_is_too_far_ahead_counts_for_nothing() -> None:
+def test_a_number_too_far_ahead_has_no_effect() -> None:
     ruleset = Ruleset(max_gap=10, bake_time_us=5)
     reasons = [
         v.reason or v.outcome for v in one_run(ruleset, (1, 1), (99, 2), (2, 3), (12, 4), (13, 5)).verdicts
@@ -104,18 +104,18 @@ def test_what_is_too_far_ahead_counts_for_nothing() -> None:
     assert one_run(ruleset, (12, 1)).verdicts[0].reason == "too_far_ahead"
 
 
-def test_what_is_too_far_ahead_opens_an_epoch_where_its_successor_confirms_it() -> None:
+def test_a_number_too_far_ahead_opens_an_epoch_if_its_successor_confirms_it() -> None:
     ruleset = Ruleset(max_gap=10, restart_forward=10)
-    assert told(one_run(ruleset, (1, 1), (99, 2), (2, 3), (50, 4), (51, 5))) == [
+    assert summary(one_run(ruleset, (1, 1), (99, 2), (2, 3), (50, 4), (51, 5))) == [
         "1 released @1", "1 too_far_ahead @3", "1 released @3", "2 released @5", "2 released @5",
     ]  # fmt: skip
 
 
-def test_a_number_that_is_dropped_is_the_highest_no_longer() -> None:
+def test_a_dropped_number_is_no_longer_the_highest() -> None:
     arrivals = (Arrival("a", 1, 1), Arrival("b", 3, 2), Arrival("c", 9, 3), Arrival("d", 15, 10))
 
     def last(*drops: Drop) -> list[str]:
-        return told(simulate(Ruleset(max_gap=10), [Run(20, arrivals, drops=drops)]))[2:]
+        return summary(simulate(Ruleset(max_gap=10), [Run(20, arrivals, drops=drops)]))[2:]
 
     assert last() == ["1 waiting_for_predecessor", "1 waiting_for_predecessor"]
     assert last(Drop(9, 9, 5)) == ["1 dropped @5", "1 too_far_ahead @10"]
@@ -125,13 +125,13 @@ def test_a_number_that_is_dropped_is_the_highest_no_longer() -> None:
 def test_a_drop_leaves_a_candidate_waiting() -> None:
     arrivals = (Arrival("a", 3, 1), Arrival("b", 50, 2), Arrival("c", 51, 9))
     result = simulate(Ruleset(restart_forward=10), [Run(20, arrivals, drops=(Drop(1, 99, 5),))])
-    assert told(result) == ["1 dropped @5", "2 released @9", "2 released @9"]
+    assert summary(result) == ["1 dropped @5", "2 released @9", "2 released @9"]
 
 
-def test_a_span_is_confirmed_by_what_begins_behind_its_end() -> None:
+def test_a_span_is_confirmed_by_the_span_that_starts_after_its_end() -> None:
     def spans(*covered: tuple[int, int]) -> list[str]:
         arrivals = [Arrival(f"{n}", first, n, span_to=last) for n, (first, last) in enumerate(covered)]
-        return told(simulate(Ruleset(link="span_to", restart_backward=20), [Run(100, tuple(arrivals))]))
+        return summary(simulate(Ruleset(link="span_to", restart_backward=20), [Run(100, tuple(arrivals))]))
 
     assert spans((1, 100), (110, 120), (5, 9), (10, 12)) == [
         "1 released @0", "1 released @3", "2 released @3", "2 released @3",
@@ -145,21 +145,21 @@ def test_a_span_is_confirmed_by_what_begins_behind_its_end() -> None:
 def test_a_key_is_confirmed_by_the_message_that_names_it() -> None:
     def pointing(*keys: tuple[int, int | None]) -> list[str]:
         arrivals = [Arrival(f"{n}", key, n, previous=previous) for n, (key, previous) in enumerate(keys)]
-        return told(simulate(Ruleset(link="previous", restart_backward=20), [Run(100, tuple(arrivals))]))
+        return summary(simulate(Ruleset(link="previous", restart_backward=20), [Run(100, tuple(arrivals))]))
 
     assert pointing((90, None), (7, 3), (40, 7)) == ["1 released @0", "2 released @2", "2 released @2"]
     assert pointing((90, None), (7, 3), (8, 6))[1] == "1 duplicate @2"
 
 
-def test_repeats_just_after_an_end_are_repeats() -> None:
+def test_a_copy_within_reopen_after_is_a_duplicate() -> None:
     ruleset = Ruleset(reopen=True, reopen_after_us=10)
     whole = Arrival("b", 2, 2, is_last=True)
     arrivals = [Arrival("a", 1, 1), whole, Arrival("a", 1, 5), Arrival("a", 1, 12), Arrival("b", 2, 13)]
     result = simulate(ruleset, [Run(100, tuple(arrivals))])
-    assert told(result)[2:] == ["1 duplicate @5", "2 released @12", "2 released @13"]
+    assert summary(result)[2:] == ["1 duplicate @5", "2 released @12", "2 released @13"]
 
 
-def test_an_id_is_unique_for_so_long_from_its_first_on() -> None:
+def test_unique_ids_counts_from_the_first_copy() -> None:
     ruleset = Ruleset(unique_ids_us=10)
     arrivals = [
         Arrival("x", 1, 0),
@@ -190,7 +190,7 @@ def test_a_mavlink_stream_is_in_order(ruleset: Ruleset) -> None:
 
 @needs_outside_data
 def test_lorawan_uplinks_by_device_alone() -> None:
-    """No frame in an epoch with another session's, and none released twice."""
+    """No epoch mixes frames of different sessions, and no frame is released twice."""
     grouped: dict[str, list[tuple[Arrival, str]]] = defaultdict(list)
     with gzip.open(UPLINKS, "rt", encoding="utf-8") as lines:
         for line in lines:

@@ -5,7 +5,7 @@ from typing import Any, Literal
 
 import pytest
 
-from .buffer import NoRoomError
+from .buffer import BufferOverflowError
 from .contract import Arrival, Claim, Drop, MissingRange, Result, Ruleset, Run, StandIn, Verdict
 from .simulator import simulate
 
@@ -21,7 +21,7 @@ def arrival(
     is_last: bool = False,
     total: int | None = None,
 ) -> Arrival:
-    """An arrival whose id, unless given, is its own."""
+    """An arrival. Its default id is made of its key and time."""
     return Arrival(message_id or f"{key}@{at}", key, at, body, is_last, total)
 
 
@@ -46,7 +46,7 @@ def test_the_worked_example_of_the_specification_one_message_a_run() -> None:
     numbers = [3, 5, 1, 2, 4, 8, 9, 11, 23]
     runs = [Run(place, (arrival(number, place),)) for place, number in enumerate(numbers, start=1)]
     result = simulate(INFINITE, runs)
-    left: list[list[int]] = []
+    releases: list[list[int]] = []
     seen: set[int] = set()
     for count, snapshot in enumerate(result.snapshots, start=1):
         released = {
@@ -54,9 +54,9 @@ def test_the_worked_example_of_the_specification_one_message_a_run() -> None:
             for index, verdict in enumerate(snapshot.verdicts[:count])
             if verdict.outcome == "released"
         }
-        left.append(sorted(released - seen))
+        releases.append(sorted(released - seen))
         seen = released
-    assert left == [[], [], [1], [2, 3], [4, 5], [], [], [], []]
+    assert releases == [[], [], [1], [2, 3], [4, 5], [], [], [], []]
     assert released_keys(result, runs) == [1, 2, 3, 4, 5]
     assert [verdict.event_time_us for verdict in result.verdicts] == [4, 5, 3, 4, 5, None, None, None, None]
     assert result.next_expected == 6
@@ -82,7 +82,7 @@ def test_the_last_message_of_the_specification_ends_the_sequence() -> None:
 # -- sequence, finite bake time
 
 
-def test_a_gap_is_waited_for_one_bake_time_counted_from_the_reference_message() -> None:
+def test_a_gap_is_awaited_for_one_bake_time_from_the_reference_message() -> None:
     result = one_run(
         Ruleset(bake_time_us=10), arrival(1, 0), arrival(3, 2), arrival(4, 3), arrival(6, 9), clock=15
     )
@@ -96,13 +96,13 @@ def test_a_gap_is_waited_for_one_bake_time_counted_from_the_reference_message() 
     assert result.missing_ranges == (MissingRange(2, 2, "skipped"), MissingRange(5, 5, "open"))
 
 
-def test_a_baked_higher_message_takes_everything_below_it_along() -> None:
+def test_a_baked_message_releases_all_lower_messages() -> None:
     result = one_run(Ruleset(bake_time_us=10), arrival(9, 0), arrival(3, 5), arrival(10, 9), arrival(12, 9))
     assert brief(result) == [("released", 10), ("released", 10), ("released", 10), ("released", 19)]
     assert [verdict.release_position for verdict in result.verdicts] == [2, 1, 3, 4]
 
 
-def test_a_message_that_fills_the_gap_in_time_frees_its_followers() -> None:
+def test_filling_a_gap_in_time_releases_the_successors() -> None:
     result = one_run(Ruleset(bake_time_us=10), arrival(1, 0), arrival(3, 1), arrival(4, 2), arrival(2, 10))
     assert brief(result) == [("released", 0), ("released", 10), ("released", 10), ("released", 10)]
 
@@ -142,7 +142,7 @@ def test_static_sequence_skips_at_once_and_judges_ties_by_position() -> None:
 # -- duplicates
 
 
-def test_a_repeat_is_a_duplicate_and_conflicting_only_while_the_first_is_held() -> None:
+def test_a_duplicate_conflicts_only_while_the_first_copy_is_held() -> None:
     result = one_run(
         INFINITE,
         arrival(2, 0, body="x"),
@@ -162,14 +162,14 @@ def test_a_repeat_is_a_duplicate_and_conflicting_only_while_the_first_is_held() 
     ]
 
 
-def test_a_repeat_at_the_moment_of_release_is_judged_in_event_order() -> None:
+def test_a_duplicate_at_the_release_time_is_judged_in_event_order() -> None:
     before = one_run(INFINITE, arrival(2, 0, body="x"), arrival(2, 5, body="y"), arrival(1, 5))
     after = one_run(INFINITE, arrival(2, 0, body="x"), arrival(1, 5), arrival(2, 5, body="y"))
     assert brief(before)[1] == ("conflicting_duplicate", 5)
     assert brief(after)[2] == ("duplicate", 5)
 
 
-def test_a_repeat_at_the_moment_the_timer_releases_the_first_is_a_plain_duplicate() -> None:
+def test_a_duplicate_at_the_deadline_of_the_first_copy_does_not_conflict() -> None:
     result = one_run(Ruleset(bake_time_us=5), arrival(2, 0, body="x"), arrival(2, 5, body="y"))
     assert brief(result) == [("released", 5), ("duplicate", 5)]
 
@@ -255,7 +255,7 @@ def test_held_numbers_above_the_last_are_bypassed_at_their_own_arrival() -> None
     assert result.final.last_number == 3
 
 
-def test_the_last_is_declared_before_the_message_that_brings_it_frees_anything() -> None:
+def test_a_message_declares_the_last_number_before_it_releases_others() -> None:
     result = one_run(INFINITE, arrival(2, 0), arrival(3, 0), arrival(1, 4, total=2))
     assert brief(result) == [("released", 4), ("after_last", 0), ("released", 4)]
     assert result.closed_at_us == 4
@@ -310,7 +310,7 @@ def test_a_known_last_leaves_a_range_at_the_tail() -> None:
     assert result.closed_at_us is None
 
 
-def test_the_timer_of_a_number_cut_off_by_the_last_is_gone() -> None:
+def test_a_number_after_the_last_loses_its_timer() -> None:
     ruleset = Ruleset(bake_time_us=10)
     assert brief(one_run(ruleset, arrival(9, 0), arrival(4, 5, is_last=True), arrival(3, 12))) == [
         ("after_last", 0),
@@ -329,7 +329,7 @@ def test_under_auto_only_the_flag_declares_a_last() -> None:
     assert result.closed_at_us == 10
 
 
-def test_a_total_of_nothing_closes_at_once() -> None:
+def test_a_total_of_zero_closes_at_once() -> None:
     result = one_run(INFINITE, arrival(1, 3, total=0))
     assert brief(result) == [("after_last", 3)]
     assert result.closed_at_us == 3
@@ -369,7 +369,7 @@ def test_baking_releases_everything_up_to_the_highest_fully_baked_key() -> None:
     assert result.missing_ranges == ()
 
 
-def test_equal_keys_leave_in_the_order_they_came() -> None:
+def test_equal_keys_are_released_in_arrival_order() -> None:
     result = one_run(
         Ruleset("long", bake_time_us=10), arrival(5, 2, "b"), arrival(5, 1, "a"), arrival(5, 2, "c")
     )
@@ -382,7 +382,7 @@ def test_an_equal_key_released_at_once_does_not_renew_the_threshold() -> None:
     assert result.verdicts[2].late_by_us == 15
 
 
-def test_a_repeat_is_a_duplicate_while_held_or_at_the_threshold_and_late_below_it() -> None:
+def test_a_copy_is_a_duplicate_while_held_or_at_the_threshold_and_late_below_it() -> None:
     result = one_run(
         Ruleset("long", bake_time_us=10),
         arrival(5, 0, "a"),
@@ -425,7 +425,7 @@ def test_static_mode_releases_only_what_is_strictly_greater(bake_time_us: int | 
     ]
 
 
-def test_the_last_flag_is_about_order_and_the_total_is_about_numbers() -> None:
+def test_sorted_keys_use_the_last_flag_and_ignore_the_total() -> None:
     result = one_run(
         Ruleset("long", bake_time_us=10),
         arrival(9, 0, total=2),
@@ -466,7 +466,7 @@ def test_a_late_landing_counts_from_the_clock_of_the_run_before() -> None:
     assert later.verdicts[2].event_time_us == 30
 
 
-def test_the_first_run_clamps_nothing_and_clocks_may_stand_still() -> None:
+def test_the_first_run_clamps_nothing_and_clocks_may_be_equal() -> None:
     runs = [Run(5, (arrival(2, 1),)), Run(5, (arrival(1, 0),)), Run(5, (arrival(3, 5),))]
     result = simulate(INFINITE, runs)
     assert result.effective_arrivals_us == (1, 5, 5)
@@ -484,8 +484,8 @@ def test_a_held_message_can_become_after_last_in_a_later_run() -> None:
     assert brief(result) == [("after_last", 1), ("released", 6)]
 
 
-def test_only_event_order_gives_the_same_for_a_tied_repeat_when_its_releaser_lands_a_run_later() -> None:
-    """The repeat is judged in the first run; the releaser, clamped to that run's clock, comes after it."""
+def test_a_tied_duplicate_conflicts_if_the_gap_is_filled_a_run_later() -> None:
+    """The first run judges the duplicate. Message 1 is clamped to that run's clock, but follows it in event order."""
     runs = [Run(5, (arrival(2, 0, body="x"), arrival(2, 5, body="y"))), Run(9, (arrival(1, 3),))]
     result = simulate(INFINITE, runs)
     assert result.effective_arrivals_us == (0, 5, 5)
@@ -500,8 +500,8 @@ def claim(key: int | None, at: int, identity: str | None) -> Claim:
     return Claim(f"claim {key}@{at}", key, at, identity)
 
 
-def left(result: Result) -> list[tuple[int | None, int]]:
-    """Number and time of all that left, stand-ins too, in order."""
+def releases(result: Result) -> list[tuple[int | None, int]]:
+    """The number and time of each release, including stand-ins, in order."""
     messages = [
         (verdict.release_position or 0, number, verdict.event_time_us or 0)
         for verdict, number in zip(result.verdicts, result.final.numbers, strict=True)
@@ -511,8 +511,8 @@ def left(result: Result) -> list[tuple[int | None, int]]:
     return [(number, time) for _, number, time in sorted([*messages, *stand_ins])]
 
 
-def in_many(ruleset: Ruleset, clocks: list[int], *arrivals: Arrival | Claim) -> Result:
-    """Each run takes in what has arrived by its clock."""
+def in_runs(ruleset: Ruleset, clocks: list[int], *arrivals: Arrival | Claim) -> Result:
+    """Each run ingests the messages that have arrived by its clock."""
     bounds = zip([-1, *clocks], clocks, strict=False)
     return simulate(
         ruleset,
@@ -523,21 +523,24 @@ def in_many(ruleset: Ruleset, clocks: list[int], *arrivals: Arrival | Claim) -> 
     )
 
 
-def test_a_sliding_session_ends_when_nothing_has_come_for_its_timeout() -> None:
-    """tests/scenarios/ordering/test_modes.py: the second session's low key is not late, the repeat keeps the first open."""
+def test_a_sliding_session_ends_after_inactivity() -> None:
+    """From tests/scenarios/ordering/test_modes.py.
+
+    The second session's low key is not late. The duplicate keeps the first session open.
+    """
     ruleset = Ruleset("long", session_timeout_us=10)
     arrivals = (
         arrival(5, 0), arrival(3, 6), arrival(4, 12, "same"), arrival(4, 12, "same"), arrival(2, 23), arrival(9, 30),
     )  # fmt: skip
     for clocks in ([59], [13, 25, 59]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(3, 22), (4, 22), (5, 22), (2, 40), (9, 40)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(3, 22), (4, 22), (5, 22), (2, 40), (9, 40)]
         assert brief(result)[3] == ("duplicate", 12)
         assert (result.next_expected, result.final.highest_released) == (None, None)
         assert (result.missing_ranges, result.closed_at_us) == ((), None)
 
 
-def test_a_repeat_after_the_last_message_prolongs_a_sliding_session_only() -> None:
+def test_a_duplicate_extends_only_a_sliding_session() -> None:
     arrivals = arrival(5, 0, "a"), arrival(5, 8, "a"), arrival(4, 15)
     sliding = one_run(Ruleset("long", session_timeout_us=10), *arrivals)
     assert brief(sliding) == [("released", 25), ("duplicate", 8), ("released", 25)]
@@ -545,23 +548,23 @@ def test_a_repeat_after_the_last_message_prolongs_a_sliding_session_only() -> No
     assert brief(tumbling) == [("released", 10), ("duplicate", 8), ("released", 25)]
 
 
-def test_a_tumbling_session_ends_its_timeout_after_its_first_message() -> None:
+def test_a_tumbling_session_ends_one_timeout_after_its_first_message() -> None:
     """tests/scenarios/ordering/test_modes.py: from 0 to 10 and from 12 to 22."""
     ruleset = Ruleset("long", session_timeout_us=10, session_window="tumbling")
     arrivals = arrival(5, 0), arrival(3, 6), arrival(4, 9), arrival(2, 12), arrival(9, 15)
     for clocks in ([59], [13, 25, 59]):
-        assert left(in_many(ruleset, clocks, *arrivals)) == [(3, 10), (4, 10), (5, 10), (2, 22), (9, 22)]
+        assert releases(in_runs(ruleset, clocks, *arrivals)) == [(3, 10), (4, 10), (5, 10), (2, 22), (9, 22)]
 
 
 @pytest.mark.parametrize("window", ["sliding", "tumbling"])
-def test_what_comes_the_moment_a_session_ends_begins_another(window: Literal["sliding", "tumbling"]) -> None:
+def test_an_arrival_at_the_end_of_a_session_starts_the_next(window: Literal["sliding", "tumbling"]) -> None:
     ruleset = Ruleset("long", session_timeout_us=10, session_window=window)
     result = one_run(ruleset, arrival(5, 0, "a"), arrival(5, 10, "a"), clock=15)
     assert brief(result) == [("released", 10), ("session_open", None)]
 
 
-def test_a_session_of_numbers_expects_none_of_them() -> None:
-    """Gaps, starts, last flags and totals mean nothing; a number is a repeat whatever its id and body."""
+def test_a_session_does_not_expect_contiguous_numbers() -> None:
+    """Gaps, starts, last flags and totals are ignored. An equal number is a duplicate, whatever its id and body."""
     ruleset = Ruleset(session_timeout_us=10)
     result = one_run(
         ruleset,
@@ -570,30 +573,37 @@ def test_a_session_of_numbers_expects_none_of_them() -> None:
         arrival(7, 2, body="y"),
         arrival(9, 3),
     )
-    assert left(result) == [(-2, 13), (7, 13), (9, 13)]
+    assert releases(result) == [(-2, 13), (7, 13), (9, 13)]
     assert brief(result)[2] == ("duplicate", 2)
     assert result.final.last_number is None
 
 
-def test_a_session_that_counts_down_leaves_highest_first() -> None:
+def test_a_descending_session_releases_the_highest_key_first() -> None:
     ruleset = Ruleset("long", session_timeout_us=10, order="descending")
-    assert left(one_run(ruleset, arrival(1, 1), arrival(7, 2), arrival(3, 3))) == [(7, 13), (3, 13), (1, 13)]
+    assert releases(one_run(ruleset, arrival(1, 1), arrival(7, 2), arrival(3, 3))) == [
+        (7, 13),
+        (3, 13),
+        (1, 13),
+    ]
 
 
 # -- heartbeat
 
 
-def test_what_is_due_leaves_at_the_next_tick() -> None:
-    """tests/scenarios/ordering/test_modes.py: due at 1, 7, 7, 11. 2 came at 8, a second after its turn was over."""
+def test_a_ready_message_is_released_at_the_next_tick() -> None:
+    """From tests/scenarios/ordering/test_modes.py.
+
+    Messages are ready at 1, 7, 7 and 11. Number 2 arrives at 8, a second after it was skipped.
+    """
     ruleset = Ruleset(bake_time_us=5, heartbeat_us=10)
     arrivals = arrival(1, 1), arrival(3, 2), arrival(4, 3), arrival(2, 8), arrival(5, 11)
     for clocks in ([59], [3, 7, 20, 59], [8, 9, 59]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(1, 10), (3, 10), (4, 10), (5, 20)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(1, 10), (3, 10), (4, 10), (5, 20)]
         assert result.verdicts[3] == Verdict("bypass", "late", 8, late_by_us=1)
 
 
-def test_until_the_tick_nothing_has_left_but_all_is_decided() -> None:
+def test_a_heartbeat_delays_releases_but_not_decisions() -> None:
     ruleset = Ruleset(bake_time_us=5, heartbeat_us=10)
     result = one_run(ruleset, arrival(1, 1), arrival(3, 2), arrival(5, 5), clock=8)
     assert result.verdicts[:2] == (Verdict("pending", "baking", None), Verdict("pending", "baking", None))
@@ -602,38 +612,38 @@ def test_until_the_tick_nothing_has_left_but_all_is_decided() -> None:
     assert result.missing_ranges == (MissingRange(2, 2, "skipped"), MissingRange(4, 4, "open"))
 
 
-def test_a_release_at_a_tick_is_left_at_it() -> None:
+def test_a_message_ready_at_a_tick_is_released_at_that_tick() -> None:
     ruleset = Ruleset("long", bake_time_us=10, heartbeat_us=5)
     assert brief(one_run(ruleset, arrival(5, 10), arrival(4, 11))) == [("released", 20), ("released", 20)]
 
 
 def test_a_session_that_waits_for_the_tick_is_over() -> None:
-    """It ends at 16 and leaves at 20; what comes at 17 begins another."""
+    """The session ends at 16 and is released at 20. The arrival at 17 starts another."""
     ruleset = Ruleset("long", session_timeout_us=10, heartbeat_us=20)
     arrivals = arrival(5, 0), arrival(3, 6), arrival(4, 17)
     for clocks in ([59], [8, 18, 59]):
-        assert left(in_many(ruleset, clocks, *arrivals)) == [(3, 20), (5, 20), (4, 40)]
+        assert releases(in_runs(ruleset, clocks, *arrivals)) == [(3, 20), (5, 20), (4, 40)]
 
 
-def test_a_sequence_closes_when_its_last_number_has_left() -> None:
+def test_a_sequence_closes_when_its_last_number_is_released() -> None:
     ruleset = Ruleset(bake_time_us=5, heartbeat_us=10)
     arrivals = arrival(1, 1), arrival(2, 12, is_last=True)
-    assert in_many(ruleset, [15], *arrivals).closed_at_us is None
-    assert in_many(ruleset, [15, 20], *arrivals).closed_at_us == 20
+    assert in_runs(ruleset, [15], *arrivals).closed_at_us is None
+    assert in_runs(ruleset, [15, 20], *arrivals).closed_at_us == 20
 
 
 # -- gaps
 
 
-def test_stand_ins_leave_with_what_comes_after_the_gap() -> None:
-    """tests/scenarios/ordering/test_modes.py: 2 and 3 are stood in for at 7; of 6 to 9 there are too many."""
+def test_stand_ins_are_released_with_the_message_after_the_gap() -> None:
+    """From tests/scenarios/ordering/test_modes.py. 2 and 3 get stand-ins at 7. The gap from 6 to 9 is too large."""
     ruleset = Ruleset(bake_time_us=5, on_gap="stand_in", max_stand_ins=2)
     arrivals = (
         arrival(1, 1), arrival(4, 2), arrival(5, 3), arrival(10, 4), arrival(3, 8), arrival(6, 20), arrival(7, 21),
     )  # fmt: skip
     for clocks in ([59], [3, 7, 20, 59]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(1, 1), (2, 7), (3, 7), (4, 7), (5, 7), (6, 20), (7, 21)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(1, 1), (2, 7), (3, 7), (4, 7), (5, 7), (6, 20), (7, 21)]
         assert result.final.stand_ins == (StandIn(2, 7, 2), StandIn(3, 7, 3))
         assert result.verdicts[4] == Verdict("bypass", "late", 8, late_by_us=1)
         assert result.verdicts[3] == Verdict("pending", "suspended", None, blocked_by=8)
@@ -641,14 +651,14 @@ def test_stand_ins_leave_with_what_comes_after_the_gap() -> None:
         assert result.missing_ranges == (MissingRange(2, 2, "stood_in"), MissingRange(8, 9, "open"))
 
 
-def test_a_gap_of_just_so_many_is_stood_in_for() -> None:
+def test_a_gap_of_exactly_max_stand_ins_gets_stand_ins() -> None:
     ruleset = Ruleset(step=5, bake_time_us=5, on_gap="stand_in", max_stand_ins=2)
-    assert left(one_run(ruleset, arrival(11, 2))) == [(1, 7), (6, 7), (11, 7)]
+    assert releases(one_run(ruleset, arrival(11, 2))) == [(1, 7), (6, 7), (11, 7)]
 
 
-def test_what_came_before_the_gap_had_baked_makes_two_gaps_of_it() -> None:
+def test_an_arrival_before_the_deadline_splits_a_gap() -> None:
     ruleset = Ruleset(bake_time_us=10, on_gap="stand_in", max_stand_ins=2)
-    assert left(one_run(ruleset, arrival(6, 0), arrival(3, 9))) == [
+    assert releases(one_run(ruleset, arrival(6, 0), arrival(3, 9))) == [
         (number, 10) for number in (1, 2, 3, 4, 5, 6)
     ]
     assert brief(one_run(ruleset, arrival(6, 0), arrival(3, 10))) == [
@@ -657,83 +667,83 @@ def test_what_came_before_the_gap_had_baked_makes_two_gaps_of_it() -> None:
     ]
 
 
-def test_a_sequence_stands_in_again_once_a_gap_too_large_is_filled() -> None:
-    """1 to 5 come in the end; the next gap is stood in for as any other, once it has baked."""
+def test_stand_ins_resume_once_an_oversized_gap_is_filled() -> None:
+    """1 to 5 eventually arrive. The next gap gets its stand-in as usual, once it has baked."""
     ruleset = Ruleset(bake_time_us=10, on_gap="stand_in", max_stand_ins=2)
     arrivals = [arrival(6, 0), *(arrival(number, 20) for number in range(1, 6)), arrival(8, 30)]
     for clocks in ([39], [15, 25, 39]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(number, 20) for number in range(1, 7)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(number, 20) for number in range(1, 7)]
         assert result.verdicts[-1] == Verdict("pending", "waiting_for_predecessor", None, blocked_by=7)
         assert result.final.status == "open"
-    later = in_many(ruleset, [15, 25, 40], *arrivals)
-    assert left(later)[-2:] == [(7, 40), (8, 40)]
+    later = in_runs(ruleset, [15, 25, 40], *arrivals)
+    assert releases(later)[-2:] == [(7, 40), (8, 40)]
     assert later.final.status == "open"
 
 
-def test_what_baked_above_a_gap_too_large_is_stood_in_for_when_that_is_filled() -> None:
-    """Up to the next gap that is too large; what was still missing then is late from then on."""
+def test_filling_an_oversized_gap_gives_stand_ins_to_baked_gaps_above_it() -> None:
+    """This stops at the next oversized gap. A number that got a stand-in is late from then on."""
     ruleset = Ruleset(bake_time_us=10, on_gap="stand_in", max_stand_ins=1)
     arrivals = [
         arrival(1, 0), arrival(4, 1), arrival(6, 2), arrival(7, 3), arrival(11, 4), arrival(3, 20), arrival(2, 20, "in time"),
         arrival(5, 20, "late"), arrival(9, 21), arrival(8, 22), arrival(10, 23), arrival(13, 24),
     ]  # fmt: skip
     for clocks in ([33], [34], [11, 19, 20, 21, 22, 34]):
-        result = in_many(ruleset, clocks, *arrivals)
+        result = in_runs(ruleset, clocks, *arrivals)
         stood_in = [(12, 34), (13, 34)] if clocks[-1] == 34 else []
-        assert left(result) == [
+        assert releases(result) == [
             (1, 0), *((number, 20) for number in range(2, 8)), (8, 22), (9, 22), (10, 23), (11, 23), *stood_in,
         ]  # fmt: skip
         assert brief(result)[7] == ("late", 20)
 
 
-def test_what_is_missing_in_part_of_a_gap_too_large_keeps_its_sequence_waiting() -> None:
+def test_a_partly_filled_oversized_gap_still_suspends_its_sequence() -> None:
     ruleset = Ruleset(bake_time_us=10, on_gap="stand_in", max_stand_ins=2)
     arrivals = [arrival(1, 0), arrival(5, 1), arrival(7, 2), arrival(2, 15), arrival(4, 16)]
     for clocks in ([99], [11, 15, 16, 99]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(1, 0), (2, 15)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(1, 0), (2, 15)]
         assert result.final.status == "suspended"
-        assert left(in_many(ruleset, [*clocks, 100], *arrivals, arrival(3, 100)))[-4:] == [
+        assert releases(in_runs(ruleset, [*clocks, 100], *arrivals, arrival(3, 100)))[-4:] == [
             (4, 100), (5, 100), (6, 100), (7, 100),
         ]  # fmt: skip
 
 
-def test_a_gap_too_large_ends_where_what_is_above_it_is_behind_the_last_number() -> None:
+def test_an_oversized_gap_ends_if_the_message_above_it_is_after_the_last() -> None:
     ruleset = Ruleset(bake_time_us=10, on_gap="stand_in", max_stand_ins=3)
     arrivals = [arrival(1, 0), arrival(10, 1), arrival(5, 20, is_last=True)]
     for clocks in ([30], [11, 19, 20, 30]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(1, 0), *((number, 30) for number in range(2, 6))]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(1, 0), *((number, 30) for number in range(2, 6))]
         assert brief(result)[1] == ("after_last", 1)
         assert result.final.status == "closed"
 
 
-def test_what_had_baked_bakes_as_a_gap_too_large_ends_behind_the_last_number() -> None:
-    """It has come in time that says so, also below what bakes then."""
+def test_overdue_timers_fire_when_the_last_number_cancels_an_oversized_gap() -> None:
+    """The message that declares the last number is on time, even though it is below an overdue message."""
     ruleset = Ruleset(bake_time_us=10, on_gap="stand_in", max_stand_ins=3)
     arrivals = [arrival(1, 0), arrival(10, 1), arrival(4, 12), arrival(3, 40, total=5), arrival(2, 41)]
     for clocks in ([50], [11, 39, 40, 50]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(1, 0), (2, 40), (3, 40), (4, 40)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(1, 0), (2, 40), (3, 40), (4, 40)]
         assert [brief(result)[number] for number in (1, 4)] == [("after_last", 1), ("late", 41)]
         assert result.final.status == "open"
 
 
-def test_with_auto_nothing_stands_in_below_the_first_release() -> None:
+def test_start_auto_has_no_stand_ins_below_the_first_release() -> None:
     ruleset = Ruleset(start="auto", bake_time_us=5, on_gap="stand_in", max_stand_ins=1)
     result = one_run(ruleset, arrival(9, 0), arrival(11, 1))
-    assert left(result) == [(9, 5), (10, 6), (11, 6)]
+    assert releases(result) == [(9, 5), (10, 6), (11, 6)]
     assert result.missing_ranges == (MissingRange(10, 10, "stood_in"),)
 
 
-def test_a_gap_that_suspends_is_never_passed_over() -> None:
+def test_a_gap_that_suspends_is_never_skipped() -> None:
     """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(bake_time_us=5, on_gap="suspend")
     arrivals = arrival(1, 1), arrival(3, 2), arrival(2, 30), arrival(5, 31)
     for clocks in ([59], [3, 7, 20, 59]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(1, 1), (2, 30), (3, 30)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(1, 1), (2, 30), (3, 30)]
         assert result.verdicts[3] == Verdict("pending", "suspended", None, blocked_by=4)
         assert (result.next_expected, result.final.status) == (4, "suspended")
         assert result.missing_ranges == (MissingRange(4, 4, "open"),)
@@ -742,11 +752,11 @@ def test_a_gap_that_suspends_is_never_passed_over() -> None:
 def test_a_sequence_is_suspended_from_the_moment_its_gap_has_baked_until_it_is_filled() -> None:
     ruleset = Ruleset(bake_time_us=5, on_gap="suspend")
     arrivals = arrival(1, 1), arrival(3, 2), arrival(2, 30), arrival(5, 31)
-    result = in_many(ruleset, [6, 7, 35, 36], *arrivals)
+    result = in_runs(ruleset, [6, 7, 35, 36], *arrivals)
     assert [snapshot.status for snapshot in result.snapshots] == ["open", "suspended", "open", "suspended"]
 
 
-# -- down, and round
+# -- descending and wrapping numbers
 
 
 def test_a_sequence_that_counts_down() -> None:
@@ -754,8 +764,8 @@ def test_a_sequence_that_counts_down() -> None:
     ruleset = Ruleset(start=5, bake_time_us=5, order="descending")
     arrivals = arrival(4, 1), arrival(5, 2), arrival(2, 3), arrival(1, 4), arrival(6, 5), arrival(3, 20)
     for clocks in ([59], [3, 8, 59]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(5, 2), (4, 2), (2, 8), (1, 8)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(5, 2), (4, 2), (2, 8), (1, 8)]
         assert brief(result)[4:] == [("before_start", 5), ("late", 20)]
         final = result.final
         assert (final.next_expected, final.highest_released, final.highest_received) == (0, 1, 1)
@@ -772,20 +782,20 @@ def test_a_sequence_that_counts_down_by_steps_to_its_total() -> None:
     assert result.missing_ranges == (MissingRange(6, 6, "open"),)
 
 
-def test_keys_of_which_only_the_order_is_known_go_down_too() -> None:
+def test_sorted_keys_can_descend() -> None:
     ruleset = Ruleset("long", bake_time_us=10, order="descending")
     result = one_run(ruleset, arrival(3, 0), arrival(5, 4), arrival(4, 12), arrival(1, 13))
     assert brief(result) == [("released", 10), ("released", 10), ("late", 12), ("released", 23)]
 
 
-def test_counters_that_wrap_go_on_counting() -> None:
+def test_a_wrapping_counter_is_extended() -> None:
     """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(start=65534, wrap_at=65536)
     arrivals = (
         arrival(65534, 1), arrival(0, 2), arrival(65535, 3), arrival(1, 4), arrival(3, 5), arrival(2, 6),
     )  # fmt: skip
     for clocks in ([59], [3, 8, 59], [4, 5, 59]):
-        assert left(in_many(ruleset, clocks, *arrivals)) == [
+        assert releases(in_runs(ruleset, clocks, *arrivals)) == [
             (65534, 1), (65535, 3), (65536, 3), (65537, 4), (65538, 6), (65539, 6),
         ]  # fmt: skip
 
@@ -801,17 +811,17 @@ def test_a_counter_goes_whichever_way_is_shorter() -> None:
 # -- whole sequences
 
 
-def test_a_whole_sequence_leaves_when_its_last_number_has_its_turn() -> None:
+def test_a_whole_sequence_is_released_when_its_last_number_is_ready() -> None:
     """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(hold="whole_sequence")
     arrivals = arrival(2, 1), arrival(1, 2), arrival(3, 9, is_last=True)
     for clocks in ([59], [3, 8, 59]):
-        result = in_many(ruleset, clocks, *arrivals)
-        assert left(result) == [(1, 9), (2, 9), (3, 9)]
+        result = in_runs(ruleset, clocks, *arrivals)
+        assert releases(result) == [(1, 9), (2, 9), (3, 9)]
         assert result.closed_at_us == 9
 
 
-def test_a_whole_sequence_waits_for_what_is_missing_below_a_last_number_that_is_known() -> None:
+def test_a_whole_sequence_waits_for_gaps_below_a_known_last_number() -> None:
     ruleset = Ruleset(hold="whole_sequence")
     total = one_run(ruleset, arrival(1, 1, total=3), arrival(2, 2))
     assert total.verdicts == (Verdict("pending", "waiting_for_predecessor", None, blocked_by=3),) * 2
@@ -819,33 +829,33 @@ def test_a_whole_sequence_waits_for_what_is_missing_below_a_last_number_that_is_
     assert flag.verdicts == (Verdict("pending", "waiting_for_predecessor", None, blocked_by=2),) * 2
     assert flag.next_expected == 1
     assert flag.missing_ranges == (MissingRange(2, 2, "open"),)
-    assert left(one_run(ruleset, arrival(1, 1), arrival(3, 2, is_last=True), arrival(2, 5))) == [
+    assert releases(one_run(ruleset, arrival(1, 1), arrival(3, 2, is_last=True), arrival(2, 5))) == [
         (1, 5), (2, 5), (3, 5),
     ]  # fmt: skip
 
 
-def test_a_whole_sequence_gives_up_gaps_while_it_is_held() -> None:
-    """1 and 3 are given up at 5 and 11; 3 comes at 12, and nothing has left yet that it could be measured by."""
+def test_a_whole_sequence_skips_gaps_while_it_is_held() -> None:
+    """1 and 3 are skipped at 5 and 11. When 3 arrives at 12, there is no release to measure its lateness from."""
     ruleset = Ruleset(bake_time_us=5, hold="whole_sequence")
     result = one_run(
         ruleset, arrival(2, 0), arrival(4, 6), arrival(3, 12), arrival(2, 13, body="y"), arrival(5, 20, is_last=True)
     )  # fmt: skip
-    assert left(result) == [(2, 20), (4, 20), (5, 20)]
+    assert releases(result) == [(2, 20), (4, 20), (5, 20)]
     assert result.verdicts[2] == Verdict("bypass", "late", 12)
     assert result.verdicts[3].reason == "conflicting_duplicate"
 
 
-def test_a_last_number_whose_turn_is_over_lets_the_whole_sequence_go() -> None:
-    """9 gives up 3 at 5; 3 is late, but says that it was the last: 9 is beyond it, and nothing more is to come."""
+def test_a_late_last_number_releases_the_whole_sequence() -> None:
+    """9 bakes at 5, which skips 3. So 3 is late, but its last flag puts 9 after the end and completes the sequence."""
     ruleset = Ruleset(bake_time_us=5, hold="whole_sequence")
     result = one_run(ruleset, arrival(9, 0), arrival(1, 2), arrival(3, 7, is_last=True))
     assert brief(result) == [("after_last", 0), ("released", 7), ("late", 7)]
 
 
-def test_stand_ins_of_a_whole_sequence_leave_with_it() -> None:
+def test_stand_ins_of_a_whole_sequence_are_released_with_it() -> None:
     ruleset = Ruleset(bake_time_us=5, on_gap="stand_in", hold="whole_sequence")
     result = one_run(ruleset, arrival(2, 0), arrival(4, 1, is_last=True))
-    assert left(result) == [(1, 6), (2, 6), (3, 6), (4, 6)]
+    assert releases(result) == [(1, 6), (2, 6), (3, 6), (4, 6)]
 
 
 # -- claims
@@ -858,11 +868,11 @@ def message(key: int, at: int, identity: str | None) -> Arrival:
     return Arrival(f"{key}@{at}", key, at, identity=identity)
 
 
-def test_a_claim_takes_what_is_held_up_to_its_key() -> None:
+def test_a_claim_removes_held_messages_up_to_its_key() -> None:
     """SortNode trace claim_basic. A message that bakes without being claimed is released."""
     arrivals = message(5, 1, "a"), message(6, 5, "b"), message(7, 10, "c"), claim(6, 15, "b")
     for clocks in ([300], [5, 9, 60, 300]):
-        result = in_many(CLAIMED, clocks, *arrivals)
+        result = in_runs(CLAIMED, clocks, *arrivals)
         assert brief(result) == [("claimed", 1), ("claimed", 5), ("released", 50), ("nohit", None)]
         assert result.final.highest_released == 7
 
@@ -885,7 +895,7 @@ def test_claims_wait_for_their_messages() -> None:
     assert brief(expired) == [("nohit", None), ("claimed", 50), ("released", 210)]
 
 
-def test_claims_without_key_or_id_count_for_what_they_have() -> None:
+def test_a_claim_with_only_a_key_or_only_an_id_still_applies() -> None:
     """SortNode trace claim_bad."""
     result = one_run(
         CLAIMED, message(5, 0, "a"), claim(None, 2, "i1"), claim(6, 4, None), message(5, 8, "i1"), message(5, 9, "z")
@@ -897,7 +907,10 @@ def test_claims_without_key_or_id_count_for_what_they_have() -> None:
 
 
 def test_a_claim_is_a_threshold() -> None:
-    """Below it late, at it released at once, above it held; a repeat of what was claimed is no repeat of a release."""
+    """A lower key is late, an equal key is released at once, and a higher key is held.
+
+    A copy of a claimed message is not a duplicate, because the first was never released.
+    """
     repeated = Arrival("repeated", 6, 1, identity="a")
     result = one_run(
         CLAIMED, repeated, claim(6, 10, "z"), message(5, 12, "b"), message(6, 13, "c"), message(7, 14, "d"),
@@ -911,19 +924,19 @@ def test_a_claim_is_a_threshold() -> None:
     assert result.final.highest_released == 6
 
 
-def test_a_claim_at_the_moment_of_baking_and_one_at_the_end_of_its_time_come_too_late() -> None:
+def test_a_claim_misses_a_message_at_its_deadline_or_at_the_end_of_the_time_to_live() -> None:
     result = one_run(
         CLAIMED, message(5, 0, "a"), claim(5, 40, "a"), message(8, 139, "a"), message(9, 140, "a")
     )
     assert brief(result) == [("released", 40), ("nohit", None), ("claimed", 139), ("released", 180)]
 
 
-def test_a_lower_claim_takes_nothing_and_a_later_one_of_the_same_id_lasts_longer() -> None:
+def test_a_lower_claim_removes_nothing_but_renews_its_id() -> None:
     result = one_run(CLAIMED, claim(5, 0, "x"), message(9, 1, "a"), claim(4, 90, "x"), message(8, 150, "x"))
     assert brief(result) == [("nohit", None), ("released", 41), ("nohit", None), ("claimed", 150)]
 
 
-def test_a_lower_claim_leaves_what_stands_at_the_threshold() -> None:
+def test_a_lower_claim_keeps_the_ids_at_the_threshold() -> None:
     result = one_run(
         CLAIMED, message(5, 0, "a"), claim(4, 41, "x"), replace(message(5, 0, "a"), arrived_at_us=42)
     )
@@ -935,86 +948,86 @@ def test_a_claim_of_the_last_number_closes_at_its_tick() -> None:
     assert one_run(CLAIMED, last, claim(8, 30, "x")).closed_at_us == 30
     ticking = replace(CLAIMED, heartbeat_us=50)
     assert one_run(ticking, last, claim(8, 30, "x")).closed_at_us == 50
-    after_its_turn = one_run(ticking, last, claim(8, 45, "x"))
-    assert (brief(after_its_turn)[0], after_its_turn.closed_at_us) == (("released", 50), 50)
+    after_ready = one_run(ticking, last, claim(8, 45, "x"))
+    assert (brief(after_ready)[0], after_ready.closed_at_us) == (("released", 50), 50)
 
 
-def test_what_is_closed_stays_so_while_an_equal_key_waits_for_its_tick() -> None:
+def test_a_sequence_stays_closed_while_an_equal_key_waits_for_its_tick() -> None:
     ticking = replace(CLAIMED, time_to_live_us=None, bake_time_us=5, heartbeat_us=10)
     arrivals = [replace(message(5, 1, "a"), is_last=True), message(5, 13, "b")]
     runs = [Run(12, (arrivals[0],)), Run(15, (arrivals[1],)), Run(25, ())]
     assert [snapshot.closed_at_us for snapshot in simulate(ticking, runs).snapshots] == [10, 10, 10]
 
 
-def test_a_claimed_message_still_says_which_is_the_last() -> None:
+def test_a_claimed_message_still_declares_the_last_number() -> None:
     last = Arrival("last", 9, 5, is_last=True, identity="x")
     result = one_run(CLAIMED, claim(1, 0, "x"), last, message(10, 6, "a"), message(8, 7, "b"))
     assert brief(result) == [("nohit", None), ("claimed", 5), ("after_last", 6), ("released", 47)]
     assert result.closed_at_us is None
 
 
-# -- room
+# -- session_size
 
 
-def test_the_lowest_leave_for_want_of_room() -> None:
+def test_an_overflow_releases_the_lowest_numbers() -> None:
     """tests/scenarios/ordering/test_modes.py."""
     ruleset = Ruleset(session_size=2)
-    result = in_many(ruleset, [2, 3], arrival(9, 1), arrival(5, 2), arrival(7, 3))
-    assert left(result) == [(5, 3)]
+    result = in_runs(ruleset, [2, 3], arrival(9, 1), arrival(5, 2), arrival(7, 3))
+    assert releases(result) == [(5, 3)]
     assert result.verdicts[0] == Verdict("pending", "waiting_for_predecessor", None, blocked_by=6)
     assert result.missing_ranges == (
         MissingRange(1, 4, "skipped"), MissingRange(6, 6, "open"), MissingRange(8, 8, "open"),
     )  # fmt: skip
-    late = in_many(ruleset, [2, 3, 9], arrival(9, 1), arrival(5, 2), arrival(7, 3), arrival(4, 8))
+    late = in_runs(ruleset, [2, 3, 9], arrival(9, 1), arrival(5, 2), arrival(7, 3), arrival(4, 8))
     assert late.verdicts[3] == Verdict("bypass", "late", 8, late_by_us=5)
 
 
-def test_what_waited_only_for_those_that_left_leaves_with_them() -> None:
+def test_an_overflow_also_releases_the_messages_that_it_unblocks() -> None:
     numbers = one_run(Ruleset(session_size=2), arrival(5, 1), arrival(6, 2), arrival(9, 3), clock=4)
-    assert left(numbers) == [(5, 4), (6, 4)]
+    assert releases(numbers) == [(5, 4), (6, 4)]
     ties = one_run(
         Ruleset("long", bake_time_us=90, session_size=2), arrival(5, 1), arrival(5, 2), arrival(9, 3), clock=4
     )
-    assert left(ties) == [(5, 4), (5, 4)]
+    assert releases(ties) == [(5, 4), (5, 4)]
 
 
-def test_the_newest_of_a_run_do_not_stay() -> None:
-    """tests/scenarios/ordering/test_modes.py; a number that was turned away counts as not come."""
+def test_an_overflow_bypasses_the_newest_messages_of_a_run() -> None:
+    """From tests/scenarios/ordering/test_modes.py. A number that overflowed counts as not received."""
     ruleset = Ruleset(session_size=2, on_overflow="bypass")
     arrivals = arrival(9, 1), arrival(5, 2), arrival(7, 3)
-    result = in_many(ruleset, [2, 3], *arrivals)
+    result = in_runs(ruleset, [2, 3], *arrivals)
     assert [reason for reason, _ in brief(result)] == ["waiting_for_predecessor"] * 2 + ["overflow"]
-    again = in_many(ruleset, [2, 3, 9], *arrivals, *(arrival(number, 8) for number in (1, 2, 3, 4, 7)))
+    again = in_runs(ruleset, [2, 3, 9], *arrivals, *(arrival(number, 8) for number in (1, 2, 3, 4, 7)))
     assert brief(again)[-1] == ("waiting_for_predecessor", None)
 
 
-def test_a_message_beyond_the_clock_has_not_come_yet() -> None:
-    """It lands in the first run, comes in the second, and is then the newest."""
+def test_a_message_after_the_clock_does_not_count_towards_the_session_size() -> None:
+    """It lands in the first run. The second run judges it, and it is then the newest."""
     ruleset = Ruleset(session_size=1, on_overflow="bypass")
     result = simulate(ruleset, [Run(5, (arrival(9, 8), arrival(7, 1))), Run(10)])
     assert [reason for reason, _ in brief(result)] == ["overflow", "waiting_for_predecessor"]
 
 
-def test_a_session_without_room_still_knows_what_it_has_released() -> None:
+def test_a_session_detects_duplicates_of_messages_released_on_overflow() -> None:
     ruleset = Ruleset("long", session_timeout_us=10, session_size=1)
     arrivals = arrival(5, 1, "a"), arrival(7, 2, "b"), arrival(5, 6, "a")
-    assert brief(in_many(ruleset, [3, 20], *arrivals)) == [
+    assert brief(in_runs(ruleset, [3, 20], *arrivals)) == [
         ("released", 3),
         ("released", 16),
         ("duplicate", 6),
     ]
 
 
-def test_a_run_may_stop_for_want_of_room() -> None:
+def test_an_overflow_can_fail_the_run() -> None:
     ruleset = Ruleset(session_size=2, on_overflow="fail")
-    with pytest.raises(NoRoomError, match="3 messages would be held"):
+    with pytest.raises(BufferOverflowError, match="3 messages would be held"):
         one_run(ruleset, arrival(9, 1), arrival(5, 2), arrival(7, 3))
 
 
 # -- sequences that reopen (IBM's Resequence node: a group id is used again)
 
 
-def test_what_comes_after_the_end_begins_the_sequence_anew() -> None:
+def test_an_arrival_after_the_end_reopens_the_sequence() -> None:
     numbers = [1, 2, 3, 2, 1, 3, 4]
     landed = [arrival(number, at, total=3) for at, number in enumerate(numbers, start=1)]
     result = one_run(Ruleset(reopen=True), *landed)
@@ -1033,25 +1046,25 @@ def test_what_comes_after_the_end_begins_the_sequence_anew() -> None:
     assert result.next_expected == 4
 
 
-def test_a_timer_that_ends_a_sequence_comes_before_what_arrives_at_that_moment() -> None:
+def test_a_timer_closes_the_sequence_before_an_arrival_at_the_same_time() -> None:
     ruleset = Ruleset(bake_time_us=5, reopen=True)
     result = one_run(ruleset, arrival(3, 1, is_last=True), arrival(2, 5), arrival(1, 6))
     assert brief(result) == [("released", 6), ("released", 6), ("released", 6)]
     assert result.final.epochs == (1, 1, 2)
 
 
-def test_what_no_epoch_would_take_opens_none() -> None:
+def test_an_ineligible_message_opens_no_epoch() -> None:
     landed = [arrival(1, 1, is_last=True), arrival(0, 2), arrival(2, 3, is_last=True, total=3), arrival(1, 4)]
     result = one_run(Ruleset(reopen=True), *landed)
     assert [verdict.reason for verdict in result.verdicts] == [None, "before_start", "last_conflict", None]
     assert result.final.epochs == (1, 1, 1, 2)
 
 
-# -- repeats
+# -- duplicates: release
 
 
-def test_repeats_may_be_messages_of_their_own() -> None:
-    """``duplicates: release`` (Camel's allowDuplicates): held or at the threshold; in static mode equal is late."""
+def test_duplicates_can_be_released_as_separate_messages() -> None:
+    """Like Camel's allowDuplicates, for keys that are held or at the threshold. In static mode an equal key is late."""
     landed = [arrival(1, 1, "m"), arrival(1, 2, "m"), arrival(1, 9, "m")]
     baking = Ruleset("long", bake_time_us=5)
     assert brief(one_run(baking, *landed)) == [("released", 6), ("duplicate", 2), ("duplicate", 9)]
@@ -1077,18 +1090,18 @@ def test_repeats_may_be_messages_of_their_own() -> None:
         ({"time_to_live_us": 5, "bake_time_us": 5}, "keys that bake"),
         ({"key_type": "long", "time_to_live_us": 5}, "keys that bake"),
         ({"reopen": True, "heartbeat_us": 5}, "last numbers alone"),
-        ({"duplicates": "release"}, "leaves once"),
+        ({"duplicates": "release"}, "is released once"),
         ({"key_type": "arrival", "bake_time_us": 5}, "in order of arrival"),
         ({"key_type": "arrival", "order": "descending"}, "in order of arrival"),
     ],
 )
-def test_modes_that_are_no_mode(settings: dict[str, Any], why: str) -> None:
+def test_incompatible_settings_are_rejected(settings: dict[str, Any], why: str) -> None:
     with pytest.raises(ValueError, match=why):
         Ruleset(**settings)
 
 
 def test_first_in_first_out() -> None:
-    """Numbers are ignored. Messages go by arrival, ties by place, and late landings after earlier ones."""
+    """Numbers are ignored. The order is by arrival, then by ingest position. Late landings follow earlier landings."""
     runs = [
         Run(10, (Arrival("a", 9, 5), Arrival("b", 3, 5), Arrival("c", 9, 4), Arrival("a", 9, 12))),
         Run(20, (Arrival("d", 1, 2), Arrival("e", 1, 15))),
@@ -1102,7 +1115,7 @@ def test_first_in_first_out() -> None:
     assert result.snapshots[0].numbers == (2, 3, 1, None)
 
 
-def test_first_in_first_out_ends_with_the_last_and_counts_on() -> None:
+def test_fifo_ends_at_the_last_flag_and_keeps_counting() -> None:
     arrivals = (
         Arrival("a", 1, 1),
         Arrival("b", 1, 2, is_last=True),
@@ -1120,7 +1133,7 @@ def test_first_in_first_out_ends_with_the_last_and_counts_on() -> None:
 # -- duplicates: replace
 
 
-def test_the_newest_of_a_number_that_waits_takes_its_place_and_the_first_bakes() -> None:
+def test_the_newest_copy_replaces_a_waiting_message_and_keeps_its_deadline() -> None:
     ruleset = Ruleset(bake_time_us=10, duplicates="replace")
     arrivals = [
         arrival(3, 1, "a"),
@@ -1139,8 +1152,8 @@ def test_the_newest_of_a_number_that_waits_takes_its_place_and_the_first_bakes()
     ]
 
 
-def test_a_number_whose_turn_has_come_is_not_taken_over() -> None:
-    """Held as a whole, and the turn of 1 has come: another body is a conflict as ever."""
+def test_a_ready_message_is_not_replaced() -> None:
+    """With ``hold``, 1 is ready but still held. So a different body is a conflict, as usual."""
     ruleset = Ruleset(hold="whole_sequence", duplicates="replace")
     arrivals = [arrival(1, 1, body="x"), arrival(3, 2, "a"), arrival(1, 3, body="y"), arrival(3, 4, "b")]
     result = one_run(ruleset, *arrivals, arrival(2, 5, total=3))
@@ -1153,7 +1166,7 @@ def test_a_number_whose_turn_has_come_is_not_taken_over() -> None:
     ]
 
 
-def test_what_is_in_conflict_about_the_last_number_takes_no_place() -> None:
+def test_a_message_with_a_last_conflict_replaces_nothing() -> None:
     arrivals = [arrival(3, 1, "a", total=3), arrival(3, 2, "b", total=4), arrival(3, 3, "c")]
     result = one_run(Ruleset(duplicates="replace"), *arrivals)
     assert brief(result) == [("replaced", 3), ("last_conflict", 2), ("waiting_for_predecessor", None)]
@@ -1162,8 +1175,8 @@ def test_what_is_in_conflict_about_the_last_number_takes_no_place() -> None:
 # -- drop
 
 
-def test_what_is_dropped_holds_nothing_up_and_may_come_again() -> None:
-    """An absurd number suspends the sequence until it is thrown away."""
+def test_a_dropped_number_blocks_nothing_and_may_arrive_again() -> None:
+    """An absurd number suspends the sequence until it is dropped."""
     ruleset = Ruleset(bake_time_us=10, on_gap="suspend")
     runs = [
         Run(50, (arrival(1, 1), arrival(4_000, 2), arrival(2, 3))),
@@ -1177,21 +1190,21 @@ def test_what_is_dropped_holds_nothing_up_and_may_come_again() -> None:
     assert [applied for *_, applied in result.drops] == [True, True]
 
 
-def test_what_has_left_or_was_late_is_not_dropped() -> None:
+def test_released_and_late_messages_are_not_dropped() -> None:
     runs = [Run(100, (arrival(2, 1), arrival(1, 20)), drops=(Drop(1, 9, 30),))]
     result = simulate(Ruleset(bake_time_us=10), runs)
     assert brief(result) == [("released", 11), ("late", 20)]
     assert [applied for *_, applied in result.drops] == [False]
 
 
-def test_a_gap_too_large_to_stand_in_for_ends_with_what_was_above_it() -> None:
+def test_an_oversized_gap_ends_when_the_message_above_it_is_dropped() -> None:
     ruleset = Ruleset(bake_time_us=10, on_gap="stand_in", max_stand_ins=2)
     arrivals = (arrival(1, 1), arrival(50, 2), arrival(3, 30))
     result = simulate(ruleset, [Run(35, arrivals), Run(100, (), drops=(Drop(50, 50, 38),))])
     assert brief(result) == [("released", 1), ("dropped", 38), ("released", 40)]
 
 
-def test_of_what_is_to_leave_as_a_whole_only_what_waits_for_its_turn_is_dropped() -> None:
+def test_ready_messages_of_a_whole_sequence_are_not_dropped() -> None:
     runs = [Run(100, (arrival(1, 1), arrival(3, 2, total=3), arrival(2, 9)), drops=(Drop(1, 3, 5),))]
     result = simulate(Ruleset(hold="whole_sequence"), runs)
     assert brief(result) == [
@@ -1201,7 +1214,7 @@ def test_of_what_is_to_leave_as_a_whole_only_what_waits_for_its_turn_is_dropped(
     ]
 
 
-def test_a_repeat_of_what_is_dropped_later_stays_a_repeat() -> None:
+def test_a_duplicate_keeps_its_verdict_when_the_first_copy_is_dropped() -> None:
     runs = [Run(100, (arrival(3, 1, "a"), arrival(3, 2, "b"), arrival(3, 9, "c")), drops=(Drop(3, 3, 5),))]
     result = simulate(Ruleset(), runs)
     assert brief(result) == [("dropped", 5), ("duplicate", 2), ("waiting_for_predecessor", None)]
@@ -1224,7 +1237,7 @@ def test_a_message_that_covers_several_numbers_is_followed_by_the_one_after_its_
     assert result.next_expected == 121
 
 
-def test_what_overlaps_is_released_and_what_lies_wholly_below_is_late_or_a_repeat() -> None:
+def test_an_overlapping_span_is_released_and_a_lower_span_is_late_or_a_duplicate() -> None:
     ruleset = Ruleset(bake_time_us=10, link="span_to")
     result = one_run(
         ruleset, span(1, 5, 0), span(4, 8, 1), span(2, 8, 2), span(12, 12, 3), span(9, 10, 14), span(8, 9, 15), span(10, 13, 16)
@@ -1232,11 +1245,11 @@ def test_what_overlaps_is_released_and_what_lies_wholly_below_is_late_or_a_repea
     assert brief(result) == [
         ("released", 0), ("released", 1), ("duplicate", 2), ("released", 13), ("late", 14), ("duplicate", 15), ("released", 16)
     ]  # fmt: skip
-    # 11 was given up with 9 and 10, and comes after all with 10 to 13.
+    # 11 was skipped with 9 and 10, but arrives in the span from 10 to 13.
     assert result.missing_ranges == ()
 
 
-def test_an_end_below_the_key_is_none_and_behind_a_wrap_one() -> None:
+def test_an_end_below_the_key_is_invalid_unless_the_counter_wraps() -> None:
     assert brief(one_run(Ruleset(link="span_to"), span(3, 2, 1))) == [("invalid_key", 1)]
     ruleset = Ruleset(wrap_at=16, start=14, link="span_to")
     result = one_run(ruleset, span(14, 1, 1), span(2, 9, 2), span(10, 2, 3))
@@ -1269,7 +1282,7 @@ def test_a_message_follows_the_one_it_names() -> None:
     )  # fmt: skip
 
 
-def test_one_that_names_none_follows_at_once_and_what_is_held_below_it_leaves_before() -> None:
+def test_a_message_without_a_predecessor_is_released_at_once_after_lower_held_messages() -> None:
     result = one_run(
         Ruleset(link="previous"), point(8, 6, 1), point(20, None, 2), point(7, 7, 3), point(10, 9, 4)
     )
@@ -1279,7 +1292,7 @@ def test_one_that_names_none_follows_at_once_and_what_is_held_below_it_leaves_be
 # -- partial_after
 
 
-def test_what_has_come_leaves_after_some_time_and_its_gaps_are_skipped() -> None:
+def test_partial_after_releases_the_held_messages_and_skips_the_gaps() -> None:
     ruleset = Ruleset(hold="whole_sequence", partial_after_us=10)
     result = one_run(
         ruleset, arrival(3, 1, total=5), arrival(1, 4), arrival(2, 11), arrival(6, 12), arrival(2, 13)
@@ -1297,7 +1310,7 @@ def test_what_has_come_leaves_after_some_time_and_its_gaps_are_skipped() -> None
     assert result.next_expected == 6
 
 
-def test_a_whole_sequence_leaves_before_that() -> None:
+def test_a_complete_sequence_does_not_wait_for_partial_after() -> None:
     result = one_run(
         Ruleset(hold="whole_sequence", partial_after_us=10), arrival(1, 1, total=2), arrival(2, 3)
     )
@@ -1305,7 +1318,7 @@ def test_a_whole_sequence_leaves_before_that() -> None:
     assert result.final.closed_by == "completion"
 
 
-def test_with_reopen_what_comes_after_a_partial_sequence_opens_the_next() -> None:
+def test_an_arrival_after_a_partial_release_reopens_the_sequence() -> None:
     ruleset = Ruleset(hold="whole_sequence", partial_after_us=10, reopen=True)
     result = one_run(ruleset, arrival(2, 1), arrival(1, 12, total=1))
     assert brief(result) == [("released", 11), ("released", 12)]
