@@ -1,8 +1,11 @@
-"""Processors that die at any moment, leases that end, outcomes that are lost and come again: what was handed on, in which order.
+"""Checks the delivery order when processors die, leases expire, and outcomes are lost or duplicated.
 
-Runs are the simulator of deliveries, sessions are walked as processors walk them (`Line`); only Spark and processes are left out
-(tests/scenarios/delivery/test_dying_processors.py and test_processors.py have them). Whatever happens, a message is handed on again only where its outcome was not known, or
-where the simulator has another attempt; and with acknowledgements never before those in front of it were settled.
+The delivery simulator plays the runs, and the processors' own `Line` selects the messages. Only Spark and
+real processes are omitted; tests/scenarios/delivery/test_dying_processors.py and test_processors.py cover
+them.
+
+A message is delivered again only if its outcome was lost, or if the simulator has another attempt. With
+acknowledgements, it is never delivered before all earlier messages are settled.
 """
 
 from __future__ import annotations
@@ -26,23 +29,23 @@ class Session:
     on_failure: Policy
     max_attempts: int
     numbers: int
-    reports: list[Report] = field(default_factory=list)  # as they lie in the folder
-    handed: list[tuple[int, int, int]] = field(default_factory=list)  # number, attempt, when
-    unknown: set[tuple[int, int]] = field(default_factory=set)  # what was handed on, and its outcome was lost
+    reports: list[Report] = field(default_factory=list)  # the contents of the folder
+    deliveries: list[tuple[int, int, int]] = field(default_factory=list)  # number, attempt, time
+    unknown: set[tuple[int, int]] = field(default_factory=set)  # attempts whose outcomes were lost
     state: Deliveries = field(init=False)
 
     def __post_init__(self) -> None:
         self.run(0)
 
     def run(self, now: int) -> None:
-        """A run takes in what has been reported."""
+        """A run ingests the reports."""
         self.state = Deliveries(self.is_acknowledged, self.on_failure, max_attempts=self.max_attempts)
         arrivals = [Arrival(str(n), n, 0, n == self.numbers) for n in range(1, self.numbers + 1)]
         self.state.follow(arrivals, self.reports, now)
         self.seen = len(self.reports)
 
     def line(self) -> Line[None]:
-        """What the newest run left, and what has been reported since, as a processor finds it."""
+        """A processor's view: the state after the latest run, plus the outcomes reported since."""
         found: list[Place[None]] = []
         rule = "deliveries" if self.is_acknowledged else "failures"
         is_terminated = self.on_failure == "terminate" and any(
@@ -51,11 +54,15 @@ class Session:
         for sent in [] if is_terminated else self.state.sent.values():
             if sent.is_open or sent.is_failed:
                 attempt = sent.newest.attempt if sent.is_open else None
-                lets_go = self.on_failure == "dead_letter" and (attempt or 0) >= self.max_attempts
+                continues = self.on_failure == "dead_letter" and (attempt or 0) >= self.max_attempts
                 counts = not sent.is_settled and not self.state.has_ended
                 found.append(
                     Place(
-                        sent.number, attempt, rule if counts else None, counts and not lets_go, sent.is_failed
+                        sent.number,
+                        attempt,
+                        rule if counts else None,
+                        counts and not continues,
+                        sent.is_failed,
                     )
                 )
         for waiting in self.state.waiting:
@@ -63,18 +70,18 @@ class Session:
             found.append(Place(waiting.number, 1, rule, stops, False))
         line = Line(found)
         for place in list(line):
-            told = {
+            reported = {
                 str(report.outcome)
                 for report in self.reports
                 if report.message_id == str(place.release_position) and report.attempt == place.attempt
             }
-            if told:
-                line.settle(place, min(told))
+            if reported:
+                line.settle(place, min(reported))
         return line
 
 
 def work(rng: random.Random, session: Session, now: int) -> int:
-    """A processor has the session until it finds nothing, its lease ends, or it dies; when that is."""
+    """A processor works until no message is deliverable, its lease expires, or it dies. Returns that time."""
     line = session.line()
     unwritten: list[Report] = []
     while True:
@@ -83,11 +90,11 @@ def work(rng: random.Random, session: Session, now: int) -> int:
             session.reports += unwritten
             return now
         assert place.attempt is not None
-        if place.waits_for == "deliveries":  # what is before it is written first
+        if place.waits_for == "deliveries":  # earlier outcomes are written first
             session.reports += unwritten
             unwritten = []
         now += 1
-        session.handed.append((place.release_position, place.attempt, now))
+        session.deliveries.append((place.release_position, place.attempt, now))
         if rng.random() < 0.1:  # it dies before it has an outcome, or before that is written
             for number, attempt in [(place.release_position, place.attempt)] + [
                 (int(str(report.message_id)), report.attempt or 0) for report in unwritten
@@ -115,27 +122,29 @@ def play(rng: random.Random) -> Session:
     )
     now = 0
     for _ in range(rng.randint(1, 12)):
-        happens = rng.choice(["work", "work", "work", "run", "lose", "repeat", "resume"])
+        event = rng.choice(["work", "work", "work", "run", "lose", "repeat", "resume"])
         now += 1
-        if happens == "work":
+        if event == "work":
             now = work(rng, session, now)
-        elif happens == "lose" and session.reports[session.seen :]:
+        elif event == "lose" and session.reports[session.seen :]:
             lost = session.reports.pop(rng.randrange(session.seen, len(session.reports)))
             if lost.outcome is not None:
                 session.unknown.add((int(str(lost.message_id)), lost.attempt or 0))
-        elif happens == "repeat" and session.reports:
-            told = rng.choice([report for report in session.reports if report.outcome is not None] or [None])
-            session.reports += [told] if told is not None else []
-        elif happens == "resume":
+        elif event == "repeat" and session.reports:
+            reported = rng.choice(
+                [report for report in session.reports if report.outcome is not None] or [None]
+            )
+            session.reports += [reported] if reported is not None else []
+        elif event == "resume":
             session.reports.append(Report(now, False, now, action_id=str(now), action="resume"))
-        elif happens == "run":
+        elif event == "run":
             session.run(now)
     session.run(now + 1)
     return session
 
 
 @pytest.mark.parametrize("count", [3_000, pytest.param(100_000, marks=pytest.mark.long(part="oracle"))])
-def test_whoever_dies(count: int) -> None:
+def test_delivery_guarantees_hold_when_processors_die(count: int) -> None:
     again = 0
     for seed in range(count):
         session = play(random.Random(seed))
@@ -144,22 +153,23 @@ def test_whoever_dies(count: int) -> None:
         settled: dict[int, int] = {}
         for report in session.reports:
             number = int(report.message_id or 0)
-            lets_go = session.on_failure == "dead_letter" and (report.attempt or 0) >= session.max_attempts
-            if report.outcome == "delivered" or (report.outcome == "failed" and lets_go):
+            continues = session.on_failure == "dead_letter" and (report.attempt or 0) >= session.max_attempts
+            if report.outcome == "delivered" or (report.outcome == "failed" and continues):
                 settled[number] = min(settled.get(number, report.at_us), report.at_us)
-        for number, attempt, at in session.handed:
+        for number, attempt, at in session.deliveries:
             if seen[number, attempt]:
                 again += 1
                 assert (number, attempt) in session.unknown, (seed, number, attempt)
             seen[number, attempt] += 1
             if session.is_acknowledged:
                 for before in range(1, number):
-                    # Settled by what was written, or by what was written and lost afterwards.
+                    # A written outcome settled it, even if that outcome was lost afterwards.
                     assert settled.get(before, at + 1) < at or any(
                         one == before for one, _ in session.unknown
                     ), (seed, number, before)
-                    assert before in {one for one, _, when in session.handed if when < at}
-            # The next run finds it sent no later than it was handed on, unless what let it go was lost.
+                    assert before in {one for one, _, when in session.deliveries if when < at}
+            # The next run's send time is no later than the delivery, unless the outcome that unblocked it was
+            # lost.
             if not session.unknown and (number, attempt) in sent:
                 assert sent[number, attempt] <= at, (seed, number, attempt)
         if not session.unknown and not session.state.has_ended:
