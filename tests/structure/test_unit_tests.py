@@ -1,4 +1,4 @@
-"""What every dbt unit test has to say, whatever the project is set to."""
+"""Checks that dbt's unit tests override enough settings to pass in any project."""
 
 from __future__ import annotations
 
@@ -12,14 +12,17 @@ MODELS = Path(__file__).resolve().parents[2] / "models"
 
 
 def unit_tests() -> Iterator[tuple[str, dict[str, Any]]]:
-    """Name and settings of each unit test of the project."""
+    """Yields the name and the overridden settings of each dbt unit test."""
     for path in sorted(MODELS.rglob("*.yml")):
         for test in yaml.safe_load(path.read_text(encoding="utf-8")).get("unit_tests") or []:
             yield test["name"], (test.get("overrides") or {}).get("vars") or {}
 
 
-def test_rulesets_of_a_unit_test_come_with_policies_of_its_own() -> None:
-    """Policies of a project name rulesets of it: beside others they are refused, and with them its unit tests."""
+def test_a_unit_test_that_overrides_rulesets_also_overrides_policies() -> None:
+    """A project's policies refer to its own rulesets.
+
+    With other rulesets they are rejected, and the unit test fails.
+    """
     settings = dict(unit_tests())
     assert any("resequencer__rulesets" in given for given in settings.values())
     wrong = [
