@@ -15,12 +15,12 @@ import pytest
 from dbt.adapters.factory import FACTORY
 from dbt_common.events.event_manager import EventManager
 from pyspark import SparkContext
+from tests.support.dbt_caches import cache_parsing
 from tests.support.java import LONG_LIFE, PLANS_ONCE
 from tests.support.project import ABOUT_SEQUENCES, PARSED_FOLDER, Project, compiling
-from tests.support.remembering import remember_what_texts_give
 from xdist.scheduler import LoadScopeScheduling
 
-remember_what_texts_give()
+cache_parsing()
 
 # One test after the other in one process needs more than a run. Tests that start a process give it what the profile does.
 DRIVER_MEMORY = "6g"
@@ -171,7 +171,7 @@ def project(new_project: Callable[[], Project]) -> Project:
 @pytest.fixture
 def verdicts_only(project: Project) -> None:
     """Of the views over the ledger this test's project makes only those that say what became of each record."""
-    project.leaves_out += ABOUT_SEQUENCES
+    project.excluded += ABOUT_SEQUENCES
 
 
 @pytest.fixture

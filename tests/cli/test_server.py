@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from tests.support.java import FEW_ROWS, SHORT_LIFE
 from tests.support.manual import ROOT
-from tests.support.process import heed_interrupts, left_running, wait_for
+from tests.support.process import left_running, restore_sigint, wait_for
 
 from resequencer.cli import delegating
 from resequencer.cli.main import main
@@ -38,7 +38,7 @@ class Terminal:
         options = {"stdin": self.line, "stdout": self.line, "stderr": subprocess.PIPE} | options
         return subprocess.Popen(
             [sys.executable, "-m", "resequencer", *arguments], cwd=self.folder, env=self.environment, text=True,
-            start_new_session=True, preexec_fn=heed_interrupts, **options,
+            start_new_session=True, preexec_fn=restore_sigint, **options,
         )  # fmt: skip
 
     def __call__(self, *arguments):

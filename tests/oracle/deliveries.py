@@ -1,11 +1,18 @@
-"""Event-by-event simulator of one sequence that tracks deliveries and operator actions.
+"""Event-by-event simulator of one sequence with delivery tracking and operator actions.
 
-Written from the text, and not from the SQL: numbers that arrive, or that somebody says will not; a queue of messages whose
-turn has come; attempts in flight, outcomes that wait for an attempt; an end, by whatever ends it. Its events are arrivals,
-deliveries, actions, attempts that fall due and silences, in order of time. At one time a silence ends the sequence first;
-then what was reported of that time is known together, deliveries before actions; then what is due is sent; then what
-arrives counts; then, one by one, the outcomes of the messages that have just arrived; and last, one by one, the messages and
-then the reports that landed after a run had reached that time. The ordering itself is next-expected from 1.
+It is written from the rules and not from the SQL. It tracks the numbers that arrived or were skipped, a queue
+of ready messages, attempts in flight, outcomes that wait for an attempt, and the end of the sequence.
+Ordering is by next expected number, from 1.
+
+Events are handled in time order. Events with the same time are handled in this order:
+
+1. Inactivity ends the sequence.
+2. The reports of that time take effect together, outcomes before actions.
+3. Attempts that are due are sent.
+4. Messages arrive.
+5. The outcomes of those messages take effect, one by one.
+6. Messages that landed after a run had reached that time arrive, one by one.
+7. Reports that landed after a run had reached that time take effect, one by one.
 """
 
 from __future__ import annotations
@@ -17,15 +24,15 @@ from dataclasses import dataclass, field
 from typing import Any, Literal
 
 Policy = Literal["suspend", "dead_letter", "park", "terminate"]
-BY_ITS_LAST = "its last number"
-SILENT, REPORTED, DUE, ARRIVED, REPORTED_ON_ARRIVAL, ARRIVED_AFTERWARDS, REPORTED_AFTERWARDS = range(7)
+BY_LAST_NUMBER = "its last number"
+INACTIVE, REPORTED, DUE, ARRIVED, REPORTED_ON_ARRIVAL, ARRIVED_AFTERWARDS, REPORTED_AFTERWARDS = range(7)
 
 
 @dataclass(frozen=True)
 class Arrival:
-    """A message, and when it counts as having arrived, in microseconds since 1970.
+    """A message with its effective arrival, in microseconds since 1970.
 
-    `was_late`: it was taken in by a run after one whose clock had reached its time.
+    `was_late` means that an earlier run's clock had already reached its time when it was ingested.
     """
 
     message_id: str
@@ -37,10 +44,10 @@ class Arrival:
 
 @dataclass(frozen=True)
 class Report:
-    """A delivery (`outcome`) or an action, as it takes effect.
+    """An outcome or an action, with the time at which it takes effect.
 
-    `was_late`: it was taken in by a run after one whose clock had reached its time. `stated_us`: when it says it was.
-    `run`: the run that took it in.
+    `was_late` means that an earlier run's clock had already reached its time when it was ingested.
+    `stated_us` is the time in the record. `run` is the run that ingested it.
     """
 
     at_us: int
@@ -55,18 +62,18 @@ class Report:
     to_number: int | None = None
     run: int = 0
 
-    def is_about(self, number: int) -> bool:
-        """Whether a number is from its first to its last; without numbers it is about all."""
+    def covers(self, number: int) -> bool:
+        """Whether a number is in the report's range. A report without a range covers all numbers."""
         if self.from_number is None:
             return True
         return self.from_number <= number <= (self.to_number or self.from_number)
 
     def fingerprint(self) -> tuple[Any, ...]:
-        """What distinguishes a delivery from others; one that is the same is a repeat."""
+        """Identifies an outcome. Outcomes with equal fingerprints are duplicates."""
         return self.message_id, self.outcome, self.stated_us, self.attempt
 
     def place(self, order: int) -> tuple[int, ...]:
-        """Where it stands among what counts at one moment."""
+        """The sort key among reports that take effect at the same time."""
         is_action = self.action is not None
         return (self.run, is_action, self.stated_us, order) if self.was_late else (is_action, order)
 
@@ -82,38 +89,38 @@ class Attempt:
 
 @dataclass
 class Sent:
-    """A message that has been sent: its newest attempt, and how it stands."""
+    """A message that has been sent, with its newest attempt and its state."""
 
     message_id: str
     number: int
     newest: Attempt
     is_open: bool = True  # the outcome of the newest attempt is awaited
-    is_settled: bool = False  # nothing waits for it any more
+    is_settled: bool = False  # it no longer blocks later messages
     is_failed: bool = False  # it stops the sequence
     is_dead: bool = False
-    due_us: int | None = None  # when its next attempt is sent by itself
+    due_us: int | None = None  # the time of its next automatic retry
 
 
 @dataclass
-class Heard:
-    """What has been reported of a message, sent or not: by that a silence is judged."""
+class ReportedState:
+    """The state of a message according to its reports, even before it is sent. Expiry depends on it."""
 
     attempts: int = 1
     is_failing: bool = False
     is_over: bool = False
-    is_again: bool = False  # sent again after it was over: one more outcome is awaited
+    is_resent: bool = False  # resent after its delivery ended, so one more outcome is awaited
 
 
 @dataclass
 class Deliveries:
-    """All that has become of a sequence up to a clock."""
+    """The delivery state of a sequence at a clock."""
 
     is_acknowledged: bool
     on_failure: Policy
     expire_us: int | None = None
     max_attempts: int = 1
     retry_us: int = 0
-    suspends_us: int | None = None  # after which a gap suspends the sequence
+    suspends_us: int | None = None  # a gap suspends the sequence after this duration
     attempts: list[Attempt] = field(default_factory=list)
     dead_letters: dict[str, int] = field(default_factory=dict)
     applied: list[str] = field(default_factory=list)
@@ -123,12 +130,12 @@ class Deliveries:
     waiting: list[Arrival] = field(default_factory=list)
     sent: dict[str, Sent] = field(default_factory=dict)
     outcomes: dict[str, list[Report]] = field(default_factory=lambda: defaultdict(list))
-    heard: dict[str, Heard] = field(default_factory=lambda: defaultdict(Heard))
+    reported: dict[str, ReportedState] = field(default_factory=lambda: defaultdict(ReportedState))
     counted: set[tuple[Any, ...]] = field(default_factory=set)
     taken: set[tuple[Any, ...]] = field(default_factory=set)
     held: dict[int, Arrival] = field(default_factory=dict)
     arrived: dict[str, int] = field(default_factory=dict)
-    came: set[str] = field(default_factory=set)
+    seen_ids: set[str] = field(default_factory=set)
     known: set[int] = field(default_factory=set)
     filled: dict[int, str] = field(default_factory=dict)
     expected: int = 1
@@ -140,7 +147,7 @@ class Deliveries:
 
     @property
     def sent_us(self) -> dict[str, int]:
-        """When each message was sent first."""
+        """When each message was first sent."""
         return {attempt.message_id: attempt.sent_us for attempt in self.attempts if attempt.attempt == 1}
 
     @property
@@ -151,13 +158,13 @@ class Deliveries:
     @property
     def has_ended(self) -> bool:
         """Whether it was ended before its last number."""
-        return self.closed is not None and self.closed[1] != BY_ITS_LAST
+        return self.closed is not None and self.closed[1] != BY_LAST_NUMBER
 
     def follow(self, arrivals: Sequence[Arrival], reports: Sequence[Report], clock_us: int) -> None:
-        """Let everything happen up to the clock. Both in the order of their intake."""
+        """Handles all events up to the clock. Arrivals and reports are given in ingest order."""
         for order, arrival in enumerate(arrivals):
             self.push(arrival.at_us, ARRIVED_AFTERWARDS if arrival.was_late else ARRIVED, (order,), arrival)
-        # A late message was not there when a run judged the outcomes of its time.
+        # A message that landed late was unknown when a run judged the outcomes of its time.
         in_time = {(arrival.message_id, arrival.at_us) for arrival in arrivals if not arrival.was_late}
         for order, report in enumerate(reports):
             if report.was_late:
@@ -167,44 +174,44 @@ class Deliveries:
             self.push(report.at_us, rank, report.place(order), report)
         while self.events and self.events[0][0] <= clock_us:
             at_us, rank, *_, event = heapq.heappop(self.events)
-            if rank == SILENT:
-                self.be_silent(at_us)
+            if rank == INACTIVE:
+                self.expire_if_inactive(at_us)
             elif isinstance(event, Arrival):
                 self.arrive(event)
             elif isinstance(event, Report):
-                (self.act if event.action is not None else self.hear)(event)
-            # What is reported at one time is known together before the next message is sent.
+                (self.act if event.action is not None else self.receive_outcome)(event)
+            # All reports with the same time take effect before the next message is sent.
             is_next = bool(self.events) and self.events[0][:2] == (at_us, REPORTED)
             if not (rank <= REPORTED and is_next):
-                self.go_on()
+                self.queue_ready()
                 self.send(at_us)
             self.complete(at_us)
 
     def push(self, at_us: int, rank: int, place: tuple[int, ...], event: Arrival | Report | None) -> None:
         heapq.heappush(self.events, (at_us, rank, place, len(self.events), id(event), event))
 
-    def be_active(self, at_us: int) -> None:
-        """A silence begins with an arrival, an outcome or an action."""
+    def record_activity(self, at_us: int) -> None:
+        """An arrival, an outcome or an action restarts the inactivity timer."""
         self.last_activity_us = at_us
         if self.expire_us is not None:
-            self.push(at_us + self.expire_us, SILENT, (), None)
+            self.push(at_us + self.expire_us, INACTIVE, (), None)
 
-    def be_silent(self, at_us: int) -> None:
-        is_silence = (self.last_activity_us or 0) + (self.expire_us or 0) == at_us
-        is_suspended = any(h.is_failing for h in self.heard.values()) or self.is_suspended_by_a_gap(at_us)
-        if is_silence and not self.closed and not is_suspended:
+    def expire_if_inactive(self, at_us: int) -> None:
+        is_inactive = (self.last_activity_us or 0) + (self.expire_us or 0) == at_us
+        is_suspended = any(h.is_failing for h in self.reported.values()) or self.is_suspended_by_a_gap(at_us)
+        if is_inactive and not self.closed and not is_suspended:
             self.end(at_us, "expiration")
 
     def is_suspended_by_a_gap(self, at_us: int) -> bool:
-        """Whether anything has waited for so long behind a missing number that an operator is to decide."""
+        """Whether a message has waited for a missing number for `suspends_us`, so that an operator must decide."""
         if self.suspends_us is None:
             return False
         behind = [m for m in self.held.values() if self.last_number is None or m.number <= self.last_number]
         return any(m.at_us + self.suspends_us <= at_us for m in behind)
 
     def arrive(self, arrival: Arrival) -> None:
-        self.be_active(arrival.at_us)
-        self.came.add(arrival.message_id)
+        self.record_activity(arrival.at_us)
+        self.seen_ids.add(arrival.message_id)
         number = arrival.number
         if self.has_ended and number > self.passed:
             self.bypassed[arrival.message_id] = "after_last"
@@ -218,39 +225,39 @@ class Deliveries:
         self.known.add(number)
         if arrival.is_last and self.last_number is None:
             self.last_number = number
-            # What is held above it is behind the last from now on, and so is what was given up there.
+            # Held and skipped numbers above it are now after the last number.
             self.filled = {n: by for n, by in self.filled.items() if n <= number or n < self.expected}
 
-    def go_on(self) -> None:
-        """What follows without a gap has its turn."""
+    def queue_ready(self) -> None:
+        """Queues the held messages that follow without a gap."""
         while not self.closed and (self.expected in self.held or self.expected in self.filled):
             if self.expected in self.held:
                 self.waiting.append(self.held.pop(self.expected))
             self.expected += 1
 
     def next_expected(self) -> int:
-        """The number that is to leave next."""
+        """The next number to be released."""
         if self.has_ended:
             return self.passed + 1
         return self.waiting[0].number if self.waiting else self.expected
 
-    def is_held_up(self) -> bool:
+    def is_blocked(self) -> bool:
         return bool(self.stopped_by) or (
             self.is_acknowledged and any(not m.is_settled for m in self.sent.values())
         )
 
     def send(self, at_us: int) -> None:
-        """What is due is sent, as far as nothing holds it up; outcomes that wait for it count then."""
+        """Sends the attempts that are due and not blocked. Outcomes that waited for them then take effect."""
         while True:
             again = [m for m in self.sent.values() if m.due_us is not None and m.due_us <= at_us]
             if again:
                 self.send_again(again[0], at_us)
-            elif self.waiting and not self.is_held_up():
-                turn = self.waiting.pop(0)
-                first = Attempt(turn.message_id, 1, at_us)
+            elif self.waiting and not self.is_blocked():
+                ready = self.waiting.pop(0)
+                first = Attempt(ready.message_id, 1, at_us)
                 self.attempts.append(first)
-                self.sent[turn.message_id] = Sent(turn.message_id, turn.number, first)
-                self.count(self.sent[turn.message_id], at_us)
+                self.sent[ready.message_id] = Sent(ready.message_id, ready.number, first)
+                self.count(self.sent[ready.message_id], at_us)
             else:
                 return
 
@@ -265,12 +272,12 @@ class Deliveries:
             self.last_number is not None
             and self.expected > self.last_number
             and not self.waiting
-            and not (self.is_acknowledged and self.is_held_up())
+            and not (self.is_acknowledged and self.is_blocked())
         ):
-            self.closed = self.closed or (at_us, BY_ITS_LAST)
+            self.closed = self.closed or (at_us, BY_LAST_NUMBER)
 
     def end(self, at_us: int, by: str) -> None:
-        """What is held goes; what is in flight holds nothing up, and nothing is sent by itself any more."""
+        """Ends the sequence. Held messages are removed, attempts in flight block nothing, and retries stop."""
         self.passed = (self.waiting[0].number if self.waiting else self.expected) - 1
         for message in [*self.waiting, *self.held.values()]:
             if by == "completion":
@@ -284,45 +291,45 @@ class Deliveries:
         for sent in self.sent.values():
             sent.is_failed, sent.due_us = False, None
             self.finish(sent)
-        for heard in self.heard.values():
-            heard.is_failing = False
+        for reported in self.reported.values():
+            reported.is_failing = False
 
-    def hear(self, report: Report) -> None:
-        """An outcome is reported. A repeat of one that counts or waits is none."""
+    def receive_outcome(self, report: Report) -> None:
+        """Receives an outcome. A duplicate of an applied or waiting outcome is ignored."""
         assert report.message_id is not None
         if report.fingerprint() in self.counted:
             return
         if report.message_id not in self.arrived:
-            reason = "no_attempt" if report.message_id in self.came else "unknown_message"
+            reason = "no_attempt" if report.message_id in self.seen_ids else "unknown_message"
             self.rejected.append((report.message_id, reason, report))
             return
-        heard = self.heard[report.message_id]
-        if heard.is_again or not heard.is_over:
-            self.be_active(report.at_us)
-            self.take_note(heard, report)
+        reported = self.reported[report.message_id]
+        if reported.is_resent or not reported.is_over:
+            self.record_activity(report.at_us)
+            self.update_reported_state(reported, report)
         self.counted.add(report.fingerprint())
         self.outcomes[report.message_id].append(report)
         if report.message_id in self.sent:
             self.count(self.sent[report.message_id], report.at_us)
 
-    def take_note(self, heard: Heard, report: Report) -> None:
-        is_last = self.on_failure not in ("suspend", "park") and heard.attempts >= self.max_attempts
-        if heard.is_again or report.outcome == "delivered" or is_last:
-            heard.is_over, heard.is_again, heard.is_failing = True, False, False
+    def update_reported_state(self, reported: ReportedState, report: Report) -> None:
+        is_last = self.on_failure not in ("suspend", "park") and reported.attempts >= self.max_attempts
+        if reported.is_resent or report.outcome == "delivered" or is_last:
+            reported.is_over, reported.is_resent, reported.is_failing = True, False, False
         else:
-            heard.attempts += 1
-            heard.is_failing = not self.has_ended
+            reported.attempts += 1
+            reported.is_failing = not self.has_ended
 
     def count(self, message: Sent, at_us: int) -> None:
-        """Outcomes count in the order in which they were reported; a failure waits where no attempt is there to end."""
+        """Applies outcomes in the order they were reported. A failure waits until an attempt is in flight."""
         waiting = self.outcomes[message.message_id]
         for report in list(waiting):
-            if report not in waiting:  # it counted as the next attempt was sent
+            if report not in waiting:  # it was applied when the next attempt was sent
                 continue
             if report.outcome == "delivered" and not self.is_finished(message):
                 waiting.remove(report)
                 self.taken.add(report.fingerprint())
-                self.be_delivered(message, at_us)
+                self.mark_delivered(message, at_us)
             elif report.outcome == "failed" and message.is_open:
                 waiting.remove(report)
                 self.taken.add(report.fingerprint())
@@ -343,8 +350,11 @@ class Deliveries:
             self.counted.discard(report.fingerprint())
             self.rejected.append((message_id, "no_attempt", report))
 
-    def be_delivered(self, message: Sent, at_us: int) -> None:
-        """Whichever attempt it names; where the newest has failed, it is of one more that nobody has announced."""
+    def mark_delivered(self, message: Sent, at_us: int) -> None:
+        """A success applies whichever attempt it names.
+
+        If the newest attempt has failed, it implies another attempt.
+        """
         if not message.is_open:
             message.newest = Attempt(message.message_id, message.newest.attempt + 1, at_us)
             self.attempts.append(message.newest)
@@ -381,21 +391,21 @@ class Deliveries:
         if self.last_activity_us is None:
             self.rejected.append((report.action_id, "unknown_sequence", report))
             return
-        self.be_active(report.at_us)
+        self.record_activity(report.at_us)
         for message_id, number in self.arrived.items():
-            heard = self.heard[message_id]
-            if report.action == "skip" and report.is_about(number) and heard.is_failing:
-                heard.is_over, heard.is_failing = True, False
-            elif report.action == "resend" and report.is_about(number) and not heard.is_failing:
-                heard.attempts += not heard.is_over
-                heard.is_again = heard.is_over
-        if self.has_acted(report):
+            reported = self.reported[message_id]
+            if report.action == "skip" and report.covers(number) and reported.is_failing:
+                reported.is_over, reported.is_failing = True, False
+            elif report.action == "resend" and report.covers(number) and not reported.is_failing:
+                reported.attempts += not reported.is_over
+                reported.is_resent = reported.is_over
+        if self.apply_action(report):
             self.applied.append(report.action_id)
         else:
             self.rejected.append((report.action_id, "not_applicable", report))
 
-    def has_acted(self, report: Report) -> bool:
-        stopped = [message for message in self.stopped_by if report.is_about(message.number)]
+    def apply_action(self, report: Report) -> bool:
+        stopped = [message for message in self.stopped_by if report.covers(message.number)]
         done = False
         if report.action == "resume":
             for message in [one for one in stopped if not one.is_open][:1]:
@@ -403,8 +413,8 @@ class Deliveries:
                 done = True
         elif report.action == "resend":
             for message in list(self.sent.values()):
-                if report.is_about(message.number) and not message.is_failed:
-                    # It takes the place of one that is in flight.
+                if report.covers(message.number) and not message.is_failed:
+                    # The new attempt replaces any attempt in flight.
                     self.send_again(message, report.at_us)
                     done = True
         elif report.action in ("terminate", "close") and not self.closed:
@@ -418,19 +428,19 @@ class Deliveries:
             for number in range(self.expected, self.expected + 50):
                 is_missing = number not in self.known and number not in self.filled
                 is_beyond = self.last_number is not None and number > self.last_number
-                if report.is_about(number) and is_missing and not is_beyond and not self.closed:
+                if report.covers(number) and is_missing and not is_beyond and not self.closed:
                     self.filled[number] = report.action
                     done = True
         return done
 
-    def rejected_for_good(self) -> list[tuple[str, str]]:
-        """Without repeats of what was taken, sooner or later, which are nothing wrong."""
+    def final_rejections(self) -> list[tuple[str, str]]:
+        """The rejected reports, except harmless duplicates of an outcome that was applied earlier or later."""
         return [
             (name, reason) for name, reason, report in self.rejected if report.fingerprint() not in self.taken
         ]
 
     def held_reason(self) -> str:
-        """Why what has its turn is not sent."""
+        """Why the ready messages are not sent."""
         if any(message.is_dead for message in self.stopped_by):
             return "parked"
         return "suspended" if self.stopped_by else "awaiting_acknowledgement"

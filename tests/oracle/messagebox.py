@@ -25,7 +25,7 @@ Status = Literal["started", "stopped", "unenlisted"]
 
 @dataclass(frozen=True)
 class Subscription:
-    """A subscription as the settings have it. `groups`: any of them has to hold; None: what nobody else gets."""
+    """A subscription's settings. One of `groups` must match. If `groups` is None, it gets the unrouted messages."""
 
     name: str
     groups: tuple[Group, ...] | None = ((),)
@@ -40,14 +40,14 @@ class Subscription:
     host: str = "h"
 
     def matched_group(self, properties: Properties) -> int | None:
-        """The lowest of its groups that holds, from 1."""
+        """The number of the first matching group, counted from 1."""
         for number, group in enumerate(self.groups or ((),), start=1):
             if all(predicate.holds(properties) for predicate in group):
                 return number
         return None
 
     def values_of(self, properties: Properties) -> tuple[str, ...] | None:
-        """What it correlates by; None: one of them is missing."""
+        """The correlation values, or None if one is missing."""
         values = tuple(properties.get(name) for name in self.correlate)
         return None if None in values else values  # type: ignore[return-value]
 
@@ -61,7 +61,7 @@ class Message:
 
 @dataclass(frozen=True)
 class Report:
-    """An outcome (`outcome`) or an action, with what it names."""
+    """An outcome or an action, with its target."""
 
     at: float
     outcome: Literal["delivered", "failed"] | None = None
@@ -78,7 +78,7 @@ class Report:
 
 @dataclass(frozen=True)
 class Run:
-    """What one run is given: its clock, the settings, and what has landed since the run before."""
+    """One run's input: its clock, the settings, and the records that landed since the previous run."""
 
     clock: float
     subscriptions: tuple[Subscription, ...]
@@ -95,7 +95,7 @@ class Place:
     late_run: int
     rank: int
     own_at: float
-    landed: int  # among all that has landed
+    landed: int  # its position among all landed records
 
 
 @dataclass(frozen=True)
@@ -103,7 +103,7 @@ class Event:
     place: Place
     what: Message | Report | tuple[Subscription, ...]
     problem: str | None = None
-    """What is wrong with it in itself."""
+    """A reason to reject the event regardless of the state."""
 
 
 @dataclass
@@ -113,17 +113,15 @@ class Reference:
     message_id: str
     subscription: str
     group: int
-    instance: str | None  # None: of an ordered subscription, whose instances the ledger has
+    instance: str | None  # None for an ordered subscription, whose instances are in the ledger
     code: int
     routed_at: float
-    is_acknowledged: bool  # as its subscription was when it was routed
+    is_acknowledged: bool  # the subscription's setting at routing time
     where: Where
     reason: str | None = None
     is_resumable: bool = True
     enqueued_at: float | None = None
-    enqueued_by: int | None = (
-        None  # which of all events brought it there: of one time the order in the ledger
-    )
+    enqueued_by: int | None = None  # the number of the event that queued it, which breaks ties in the ledger
     settled_at: float | None = None
 
 
@@ -143,7 +141,7 @@ class Instance:
 
 @dataclass
 class Failure:
-    """A message that nobody got, with how often it was tried."""
+    """A message that reached no subscriber, with its number of routing attempts."""
 
     message_id: str
     reason: str
@@ -155,7 +153,7 @@ class Failure:
 
 @dataclass
 class InForce:
-    """A subscription of the settings, with the status that it has at the moment."""
+    """A configured subscription with its current status."""
 
     definition: Subscription
     status: str
@@ -163,19 +161,19 @@ class InForce:
 
 @dataclass
 class MessageBox:
-    """All that has become of messages up to a moment."""
+    """The state of the MessageBox at one moment."""
 
     in_force: dict[str, InForce] = field(default_factory=dict)
     references: list[Reference] = field(default_factory=list)
     instances: dict[str, Instance] = field(default_factory=dict)
-    lines: dict[tuple[str, tuple[str, ...]], str] = field(default_factory=dict)
+    convoys: dict[tuple[str, tuple[str, ...]], str] = field(default_factory=dict)
     """Live convoys: which instance the messages of a subscription with these values go to."""
     listening: set[tuple[str, tuple[str, ...], str]] = field(default_factory=set)
     """Live instance subscriptions: template, values, instance."""
     failures: dict[str, Failure] = field(default_factory=dict)
     messages: dict[str, tuple[float, Properties]] = field(default_factory=dict)
     known: dict[str, Subscription] = field(default_factory=dict)
-    """The newest definition of every subscription there ever was."""
+    """The latest definition of every subscription, including removed ones."""
     applied: list[str] = field(default_factory=list)
     rejected: list[tuple[str, Report]] = field(default_factory=list)
     history: list[tuple[str, int, float]] = field(default_factory=list)
@@ -208,7 +206,7 @@ class MessageBox:
             elif what.action is not None and what.action_id is not None:
                 self.applied.append(what.action_id)
 
-    # --- settings, and the life of a subscription
+    # --- settings and subscription status
 
     def _settings(self, subscriptions: Sequence[Subscription], at: float) -> None:
         new = {subscription.name: subscription for subscription in subscriptions}
@@ -241,18 +239,18 @@ class MessageBox:
             self._terminate_all(name, at)
 
     def _free_stopped(self, name: str, at: float) -> None:
-        """What was suspended because the subscription was stopped goes on."""
+        """Resumes the instances and references that were suspended because the subscription was stopped."""
         for instance in self._instances_of(name):
             if instance.state == SUSPENDED and instance.reason == "subscription_stopped":
                 self.rules.add("R12 freed by start")
                 self._set_state(instance, SCHEDULED, at)
                 self._free(instance.name, at)
         for reference in self.references:
-            is_meant = reference.subscription == name and reference.where == "QS"
-            if is_meant and reference.reason == "subscription_stopped" and reference.is_resumable:
-                its = self.instances.get(reference.instance or "")
-                if its is None or not its.is_held:
-                    self.rules.add("R10 freed by start" if its else "R18 freed by start")
+            is_target = reference.subscription == name and reference.where == "QS"
+            if is_target and reference.reason == "subscription_stopped" and reference.is_resumable:
+                owner = self.instances.get(reference.instance or "")
+                if owner is None or not owner.is_held:
+                    self.rules.add("R10 freed by start" if owner else "R18 freed by start")
                     self._enqueue(reference, at)
 
     def _terminate_all(self, name: str, at: float) -> None:
@@ -266,16 +264,16 @@ class MessageBox:
     # --- routing
 
     def _route(self, message_id: str, at: float) -> str | None:
-        """Give the message to all that match; why nobody got it, if nobody did."""
+        """Routes the message to all matching subscriptions. Returns the reason if none received it."""
         properties = self.messages[message_id][1]
         enlisted = [one for one in self.in_force.values() if one.status != "unenlisted"]
         problems = ["no_match" if enlisted else "no_subscription"]
-        got = False
-        for is_rest in (False, True):  # what asks for the unrouted comes after all others
-            if is_rest and got:
+        is_routed = False
+        for is_unrouted in (False, True):  # `match: unrouted` is tried last
+            if is_unrouted and is_routed:
                 break
             for one in enlisted:
-                if (one.definition.groups is None) != is_rest:
+                if (one.definition.groups is None) != is_unrouted:
                     continue
                 group = one.definition.matched_group(properties)
                 if group is not None:
@@ -283,10 +281,10 @@ class MessageBox:
                     if problem is not None:
                         problems.append(problem)
                         continue
-                    got = True
-                    if is_rest:
+                    is_routed = True
+                    if is_unrouted:
                         self.rules.add("R6 unrouted")
-        if got:
+        if is_routed:
             return None
         order = ["no_subscription", "no_match", "missing_correlation", "no_live_instance"]
         return max(problems, key=order.index)
@@ -314,15 +312,17 @@ class MessageBox:
                 if definition.once:
                     self.rules.add("R10 once")
                     self.listening.discard((name, values, instance))
-        elif definition.correlate and (name, values) in self.lines:
+        elif definition.correlate and (name, values) in self.convoys:
             self.rules.add("R11 follows" + (" while stopped" if is_stopped else ""))
-            self._add(message_id, name, group, self.instances[self.lines[name, values]], False, at)
+            self._add(message_id, name, group, self.instances[self.convoys[name, values]], False, at)
         else:
-            self._found(message_id, one, group, values, at)
+            self._create_instance(message_id, one, group, values, at)
         return None
 
-    def _found(self, message_id: str, one: InForce, group: int, values: tuple[str, ...], at: float) -> None:
-        """A new instance, and the message that it is made for (R7, R8)."""
+    def _create_instance(
+        self, message_id: str, one: InForce, group: int, values: tuple[str, ...], at: float
+    ) -> None:
+        """Creates an instance, and a reference to the message that activates it (R7, R8)."""
         definition, is_stopped = one.definition, one.status == "stopped"
         self.rules.add("R8" if is_stopped else "R7")
         instance = Instance(f"{message_id}/{definition.name}", definition.name, at, 0)
@@ -330,14 +330,14 @@ class MessageBox:
         self._set_state(instance, SUSPENDED if is_stopped else SCHEDULED, at, "subscription_stopped")
         if definition.correlate:
             self.rules.add("R11 founds")
-            self.lines[definition.name, values] = instance.name
+            self.convoys[definition.name, values] = instance.name
         code = STOPPED_CODE if is_stopped else ACTIVE_CODE
         self._put(self._reference(message_id, definition.name, group, instance, code, at), at)
 
     def _add(
         self, message_id: str, name: str, group: int, instance: Instance | None, is_stopped: bool, at: float
     ) -> None:
-        """A reference that leads to an instance that is there, or to the ledger."""
+        """Adds a reference for an existing instance, or for the ledger."""
         held = instance is not None and instance.is_held
         code = INSTANCE_SUSPENDED_CODE if held else STOPPED_CODE if is_stopped else ACTIVE_CODE
         self._put(self._reference(message_id, name, group, instance, code, at), at)
@@ -345,11 +345,11 @@ class MessageBox:
     def _reference(
         self, message_id: str, name: str, group: int, instance: Instance | None, code: int, at: float
     ) -> Reference:
-        its = None if instance is None else instance.name
-        return Reference(message_id, name, group, its, code, at, self.known[name].is_acknowledged, "Q")
+        owner = None if instance is None else instance.name
+        return Reference(message_id, name, group, owner, code, at, self.known[name].is_acknowledged, "Q")
 
     def _put(self, reference: Reference, at: float) -> None:
-        """Where its status code says."""
+        """Queues or suspends a reference according to its status code."""
         self.references.append(reference)
         if reference.code == INSTANCE_SUSPENDED_CODE:
             state = self.instances[reference.instance or ""].state
@@ -360,10 +360,10 @@ class MessageBox:
         else:
             self._enqueue(reference, at)
 
-    # --- what is reported
+    # --- outcomes and actions
 
     def _report(self, report: Report, at: float) -> str | None:
-        """Do what is reported; why it is rejected, if it is."""
+        """Applies a report. Returns the reason if it is rejected."""
         if report.outcome is not None:
             return self._outcome(report, at)
         action = report.action
@@ -457,13 +457,13 @@ class MessageBox:
         return None
 
     def _terminate(self, instance: Instance, at: float) -> None:
-        for reference in self._of(instance.name):
+        for reference in self._open_references(instance.name):
             self._finish(reference, at)
         self._end(instance, at)
 
     def _end_failure(self, failure: Failure, report: Report, at: float) -> str | None:
         if failure.status != "open":
-            return "unknown_instance"  # as any that has ended
+            return "unknown_instance"  # like any instance that has ended
         if report.action != "terminate":
             return "not_applicable"
         self.rules.add("terminate a routing failure")
@@ -471,23 +471,23 @@ class MessageBox:
         return None
 
     def _complete(self, instance: Instance, at: float) -> None:
-        left = []
-        for reference in self._of(instance.name):
+        remaining = []
+        for reference in self._open_references(instance.name):
             if reference.is_acknowledged:
-                left.append(reference)
+                remaining.append(reference)
             else:
                 self._finish(reference, at)
         self._end(instance, at)
-        if left:
+        if remaining:
             self.rules.add("R13 zombie")
-            for reference in left:
+            for reference in remaining:
                 self._suspend(reference, "completed_with_discarded_messages", False)
             self.instances[instance.name] = instance
             self._set_state(instance, NOT_RESUMABLE, at, "completed_with_discarded_messages")
 
     def _suspend_instance(self, instance: Instance, reason: str, is_resumable: bool, at: float) -> None:
         self._set_state(instance, SUSPENDED if is_resumable else NOT_RESUMABLE, at, reason)
-        for reference in self._of(instance.name):
+        for reference in self._open_references(instance.name):
             if reference.where == "Q":
                 self._suspend(reference, "instance_suspended", is_resumable)
             elif not is_resumable:
@@ -507,7 +507,7 @@ class MessageBox:
             return "ambiguous_message"
         if len({reference.routed_at for reference in found if reference.where != "done"}) > 1:
             return "ambiguous_message"  # two open messages have this id
-        # Of an instance subscription, all that are waiting, unless the instance is named.
+        # For an instance subscription, the outcome applies to all waiting instances unless it names one.
         queued = [reference for reference in found if reference.where == "Q"]
         for reference in queued:
             instance = self.instances[reference.instance or ""]
@@ -524,7 +524,7 @@ class MessageBox:
         failures = [
             failure
             for failure in self.failures.values()
-            if failure.status == "open" and self._is_meant(report, failure.message_id)
+            if failure.status == "open" and self._is_target(report, failure.message_id)
         ]
         for failure in failures:
             reason = self._route(failure.message_id, at)
@@ -549,7 +549,7 @@ class MessageBox:
             failure = self.failures.get(message_id)
             is_open = failure is not None and failure.status == "open"
             is_taken = message_id in have or (one.definition.groups is None and not is_open)
-            if is_taken or group is None or not self._is_meant(report, message_id):
+            if is_taken or group is None or not self._is_target(report, message_id):
                 continue
             if self._refer(message_id, one, group, at) is None:
                 self.rules.add("R15 backfilled")
@@ -558,7 +558,7 @@ class MessageBox:
                     failure.status, failure.settled_at = "rerouted", at
         return None
 
-    def _is_meant(self, report: Report, message_id: str) -> bool:
+    def _is_target(self, report: Report, message_id: str) -> bool:
         if report.message_id is not None:
             return report.message_id == message_id
         at = self.messages[message_id][0]
@@ -566,13 +566,13 @@ class MessageBox:
             report.to_at is None or at <= report.to_at
         )
 
-    # --- what is done to references and instances
+    # --- state changes of references and instances
 
     def _enqueue(self, reference: Reference, at: float) -> None:
         reference.where, reference.reason = "Q", None
         reference.enqueued_at, reference.enqueued_by = at, self.event_count
         if not reference.is_acknowledged and reference.instance is not None:
-            # Nobody reports: it is done with being routed, and its instance, if it was made for this.
+            # No outcome is expected, so routing settles the reference and ends an instance created for it.
             self._finish(reference, at)
             self._end_if_done(self.instances[reference.instance], at)
 
@@ -583,8 +583,8 @@ class MessageBox:
         reference.where, reference.reason, reference.settled_at = "done", None, at
 
     def _free(self, instance: str, at: float) -> None:
-        """All that the instance may go on with enters the queue."""
-        for reference in self._of(instance):
+        """Queues the instance's resumable references."""
+        for reference in self._open_references(instance):
             if reference.where == "QS" and reference.is_resumable:
                 self.rules.add(f"R12 freed {reference.reason}")
                 self._enqueue(reference, at)
@@ -595,25 +595,25 @@ class MessageBox:
         self.history.append((instance.name, state, at))
 
     def _end(self, instance: Instance, at: float) -> None:
-        """The instance ends, and with it its line and its instance subscriptions."""
+        """Ends the instance, its convoy and its instance subscriptions."""
         self.instances.pop(instance.name, None)
-        self.lines = {key: name for key, name in self.lines.items() if name != instance.name}
+        self.convoys = {key: name for key, name in self.convoys.items() if name != instance.name}
         self.listening = {one for one in self.listening if one[2] != instance.name}
         self.history.append((instance.name, 0, at))
 
     def _end_if_done(self, instance: Instance, at: float) -> None:
         """An instance that was made for one message ends with it, unless it waits for more (R14)."""
-        has_line = instance.name in self.lines.values() or any(
+        awaits_more = instance.name in self.convoys.values() or any(
             one[2] == instance.name for one in self.listening
         )
         messages = [
             r for r in self.references if r.instance == instance.name and r.routed_at >= instance.created_at
         ]
-        if not has_line and len(messages) == 1 and instance.name.startswith(f"{messages[0].message_id}/"):
+        if not awaits_more and len(messages) == 1 and instance.name.startswith(f"{messages[0].message_id}/"):
             self._end(instance, at)
 
-    def _of(self, instance: str) -> list[Reference]:
-        """What the instance has not done yet, in the order in which it came."""
+    def _open_references(self, instance: str) -> list[Reference]:
+        """The instance's unsettled references, in arrival order."""
         return [r for r in self.references if r.instance == instance and r.where != "done"]
 
     def _instances_of(self, name: str) -> list[Instance]:
@@ -621,14 +621,14 @@ class MessageBox:
 
 
 def in_order(place: Place) -> Any:
-    """What events are ordered by."""
+    """The sort key of events."""
     return place
 
 
 def events_of(runs: Sequence[Run]) -> list[Event]:
-    """All events of the runs up to the last clock, in their one order, each with the time at which it counts.
+    """All events up to the last clock, in event order, each with its effective time.
 
-    The id of an action is taken by the first that lands, and an outcome counts once.
+    An action id belongs to the first action that lands with it. An outcome counts once.
     """
     events = []
     landed = 0
@@ -682,14 +682,14 @@ def outcomes_after_their_messages(events: Sequence[Event]) -> Iterable[Event]:
 
 
 def identity_of(report: Report) -> Any:
-    """By what a report is known when it comes again."""
+    """The value that identifies duplicates of a report."""
     if report.action is not None:
         return report.action_id
     return report.message_id, report.subscription, report.instance, report.outcome, report.at
 
 
 def rebuilt(runs: Sequence[Run]) -> MessageBox:
-    """All at once, from what was recorded."""
+    """The state after replaying all recorded events at once."""
     box = MessageBox()
     for event in events_of(runs):
         box.take(event)
@@ -697,7 +697,7 @@ def rebuilt(runs: Sequence[Run]) -> MessageBox:
 
 
 def run_by_run(runs: Sequence[Run]) -> Iterable[MessageBox]:
-    """What stands after each run, which only goes on with what is new to it."""
+    """The state after each run. A run handles only the events that are new to it."""
     box = MessageBox()
     taken: set[Any] = set()
     for number in range(1, len(runs) + 1):

@@ -36,7 +36,7 @@ COMMON = ("r", "b")
 
 
 def random_case(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
-    """What each run is given, from one number."""
+    """The input of each run, drawn from a seed."""
     source = random.Random(seed)
     settings = _settings(source)
     runs = []
@@ -49,22 +49,24 @@ def random_case(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
         _land(source, runs, _message(source, message_id, clocks[-1]))
     for number in range(source.randint(6, 24)):
         at = float(source.randint(1, int(clocks[-1]) - 1))
-        report = _telling(source, runs, at) if source.random() < 0.8 else None
-        action_id = f"action-{number - (source.random() < 0.05)}"  # sometimes another's
+        report = _effective_report(source, runs, at) if source.random() < 0.8 else None
+        action_id = f"action-{number - (source.random() < 0.05)}"  # sometimes reuses an id
         _land(source, runs, replace(report or _report(source, ids, at), action_id=action_id))
     return tuple(runs)
 
 
 def in_common(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
-    """What hundreds of cases in one lake have in common, as none can have it for itself.
+    """The input that hundreds of cases in one lake must share.
 
-    `match: unrouted` gets the messages of all cases, so it is one subscription, which is enlisted for a while. Each `reroute`
-    and `backfill` is a commit of its own, so there is one of each, for all messages up to then.
+    `match: unrouted` gets the messages of all cases, so there is one such subscription, which is enlisted for
+    a while. Each `reroute` and `backfill` needs a separate commit, so there is one of each, covering all
+    messages up to a time.
     """
     source = random.Random(seed)
     backfilled = sub("b", {"t": "z"}, correlate=source.choice(((), ("o",))))
     settings = tuple(
-        replace(one, status="unenlisted") for one in (_rest(source, "r"), _with_life(source, backfilled))
+        replace(one, status="unenlisted")
+        for one in (_unrouted(source, "r"), _with_lifecycle(source, backfilled))
     )
     runs = [Run(clock, settings) for clock in clocks]
     for report in (
@@ -81,7 +83,7 @@ def in_common(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
 
 
 def one_of_many(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
-    """A random case without what `in_common` has for it, and without ordered subscriptions, whose queue is the ledger's."""
+    """A random case without the parts in `in_common`, and without ordered subscriptions, which queue in the ledger."""
     return tuple(
         replace(
             run,
@@ -100,7 +102,7 @@ def one_of_many(seed: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
 
 
 def together(*cases: Sequence[Run]) -> tuple[Run, ...]:
-    """Cases with the same clocks as one."""
+    """Merges cases that have the same clocks."""
     return tuple(
         Run(
             parts[0].clock,
@@ -125,7 +127,7 @@ def too_rare(cases: Sequence[Sequence[Run]]) -> dict[str, int]:
 
 
 def _land(source: random.Random, runs: list[Run], what: Message | Report) -> None:
-    """Mostly in time."""
+    """Adds a record to a run, usually the first run that reaches its time."""
     first = next(number for number, run in enumerate(runs) if run.clock >= what.at)
     number = first if source.random() < 0.7 else source.randrange(len(runs))
     run = runs[number]
@@ -136,9 +138,9 @@ def _land(source: random.Random, runs: list[Run], what: Message | Report) -> Non
 
 
 def in_time(runs: Sequence[Run], clocks: Sequence[float]) -> tuple[Run, ...]:
-    """The same things, with the settings of the first run, each landed before its time comes."""
+    """The same records, each landing on time, with the settings of the first run."""
     messages = [message for run in runs for message in run.messages]
-    # An id is taken by what lands first, which depends on the cut: here each has its own.
+    # An id belongs to the action that lands first, which depends on the clocks. So each gets a unique id.
     reports = [
         replace(report, action_id=f"in-time-{number}")
         for number, report in enumerate(report for run in runs for report in run.reports)
@@ -160,33 +162,35 @@ def in_time(runs: Sequence[Run], clocks: Sequence[float]) -> tuple[Run, ...]:
 
 
 def _settings(source: random.Random) -> tuple[Subscription, ...]:
-    kinds = [_plain, _plain, _convoy, _template, _rest, _ordered]
+    kinds = [_plain, _plain, _convoy, _template, _unrouted, _ordered]
     chosen = source.sample(range(len(kinds)), source.randint(2, 4))
     return tuple(kinds[kind](source, "pqctro"[kind]) for kind in sorted(chosen))
 
 
 def _plain(source: random.Random, name: str) -> Subscription:
     groups = [{"t": source.choice("xy")}] if source.random() < 0.5 else [ALL]
-    return _with_life(source, sub(name, *groups))
+    return _with_lifecycle(source, sub(name, *groups))
 
 
 def _convoy(source: random.Random, name: str) -> Subscription:
-    return _with_life(source, sub(name, ALL, correlate=("o",)))
+    return _with_lifecycle(source, sub(name, ALL, correlate=("o",)))
 
 
 def _template(source: random.Random, name: str) -> Subscription:
-    return _with_life(source, sub(name, ALL, kind="instance", correlate=("o",), once=source.random() < 0.3))
+    return _with_lifecycle(
+        source, sub(name, ALL, kind="instance", correlate=("o",), once=source.random() < 0.3)
+    )
 
 
-def _rest(source: random.Random, name: str) -> Subscription:
-    return replace(_with_life(source, sub(name, ALL)), groups=None)
+def _unrouted(source: random.Random, name: str) -> Subscription:
+    return replace(_with_lifecycle(source, sub(name, ALL)), groups=None)
 
 
 def _ordered(source: random.Random, name: str) -> Subscription:
-    return _with_life(source, sub(name, {"t": "x"}, is_ordered=True))
+    return _with_lifecycle(source, sub(name, {"t": "x"}, is_ordered=True))
 
 
-def _with_life(source: random.Random, subscription: Subscription) -> Subscription:
+def _with_lifecycle(source: random.Random, subscription: Subscription) -> Subscription:
     return replace(
         subscription,
         status=source.choices(("started", "stopped", "unenlisted"), (6, 3, 1))[0],
@@ -196,7 +200,7 @@ def _with_life(source: random.Random, subscription: Subscription) -> Subscriptio
 
 
 def _changed(source: random.Random, settings: tuple[Subscription, ...]) -> tuple[Subscription, ...]:
-    """One subscription goes, comes, or is another."""
+    """Removes, adds or changes one subscription."""
     kept = list(settings)
     what = source.random()
     at = source.randrange(len(kept)) if kept else 0
@@ -218,8 +222,8 @@ def _message(source: random.Random, message_id: str, end: float) -> Message:
     return Message(message_id, float(source.randint(1, int(end) - 1)), properties)
 
 
-def _telling(source: random.Random, runs: Sequence[Run], at: float) -> Report | None:
-    """A report that does something to what is there at the time."""
+def _effective_report(source: random.Random, runs: Sequence[Run], at: float) -> Report | None:
+    """A report that affects the state at the given time."""
     box = MessageBox()
     for event in events_of(runs):
         if event.place.at <= at:
@@ -244,7 +248,7 @@ def _telling(source: random.Random, runs: Sequence[Run], at: float) -> Report | 
         outcome: Outcome = source.choice(("delivered", "delivered", "failed"))
         return Report(at, outcome, message_id=one.message_id, subscription=one.subscription)
     if kind == "instance" and box.instances:
-        # What few are like is chosen more often.
+        # Rare kinds of instance are chosen more often.
         failed = [one for one in box.instances.values() if one.reason == "delivery_failed"]
         hosts = [one for name, one in box.instances.items() if name in INSTANCES]
         some = source.choice((failed, hosts, [])) or list(box.instances.values())
@@ -305,7 +309,7 @@ def _subscribing(source: random.Random, at: float) -> Report:
 
 
 def _report(source: random.Random, ids: Sequence[str], at: float) -> Report:
-    """Any report, which may be about nothing that is there."""
+    """A random report, whose target may not exist."""
     name, message_id = source.choice("pqctr"), source.choice(ids)
     instance = source.choice((*INSTANCES, f"{message_id}/{name}"))
     kind = source.choice(("outcome", "status", "template", "instance"))

@@ -1,6 +1,6 @@
-"""The worked examples of the MessageBox's rules: what is given, and what stands after which run.
+"""Worked examples of the MessageBox's rules: the input, and the expected state after each run.
 
-Times are minutes. Subscriptions are started activations whose outcomes are reported, unless said.
+Times are minutes. By default, a subscription is a started activation whose outcomes are reported.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ ALL: dict[str, Any] = {}
 
 @dataclass(frozen=True)
 class After:
-    """What stands after a run; None: not looked at."""
+    """The expected state after a run. A field that is None is not checked."""
 
     queue: Collection[tuple[str, str, float]] | None = None
     """Message, subscription, when it entered the queue."""
@@ -78,7 +78,7 @@ def act(action: str, at: float, **more: Any) -> Report:
     return Report(at, action=action, action_id=f"{action} {about} @{at}", **more)
 
 
-def told(outcome: Any, at: float, message_id: str, subscription: str) -> Report:
+def outcome_report(outcome: Any, at: float, message_id: str, subscription: str) -> Report:
     return Report(at, outcome, message_id=message_id, subscription=subscription)
 
 
@@ -187,7 +187,7 @@ EXAMPLES = [
     Example("19", (once(
         _convoy, messages=(*_lines, m("m5", 6, o="A")),
         reports=(
-            told("delivered", 4.5, "m1", "c"), told("delivered", 4.6, "m2", "c"), act("complete", 5, instance="m1/c"),
+            outcome_report("delivered", 4.5, "m1", "c"), outcome_report("delivered", 4.6, "m2", "c"), act("complete", 5, instance="m1/c"),
         ),
     ),), {1: After(queue={("m3", "c", 3), ("m5", "c", 6)}, instances={"m3/c": SCHEDULED, "m5/c": SCHEDULED})}),
     Example("20", (
@@ -211,23 +211,23 @@ EXAMPLES = [
         queue={("m1", "c", 1), ("m1", "log", 1), ("m", "c", 3), ("m", "log", 3), ("m", "i", 3)},
         instances={"m1/c": SCHEDULED, "m1/log": SCHEDULED, "m/log": SCHEDULED, "x1": DEHYDRATED},
     )}),
-    Example("24 delivered", (once(_any, messages=(m("m", 1),), reports=(told("delivered", 4, "m", "a"),)),), {
+    Example("24 delivered", (once(_any, messages=(m("m", 1),), reports=(outcome_report("delivered", 4, "m", "a"),)),), {
         1: After(queue=set(), suspended=set(), instances={}),
     }),
-    Example("24 failed", (once(_any, messages=(m("m", 1),), reports=(told("failed", 4, "m", "a"),)),), {
+    Example("24 failed", (once(_any, messages=(m("m", 1),), reports=(outcome_report("failed", 4, "m", "a"),)),), {
         1: After(queue=set(), suspended={("m", "a", "delivery_failed", 1, True)}, instances={"m/a": SUSPENDED}),
     }),
     Example("24 at the time of arrival", (once(
         _convoy, sub("a", {"t": "x"}), messages=(m("m1", 1, o="A"), m("m2", 1, o="A"), m("m3", 1, t="x")),
-        reports=(told("delivered", 1, "m2", "c"), told("delivered", 1, "m1", "c"), told("failed", 1, "m3", "a")),
+        reports=(outcome_report("delivered", 1, "m2", "c"), outcome_report("delivered", 1, "m1", "c"), outcome_report("failed", 1, "m3", "a")),
     ),), {1: After(queue=set(), suspended={("m3", "a", "delivery_failed", 1, True)}, rejected=[])}),
     Example("24 read late, with its message", (
-        Run(10, (_any,), (), (told("delivered", 10, "m2", "a"),)),
-        Run(30, (_any,), (m("m1", 1), m("m2", 10)), (told("delivered", 4, "m1", "a"),)),
+        Run(10, (_any,), (), (outcome_report("delivered", 10, "m2", "a"),)),
+        Run(30, (_any,), (m("m1", 1), m("m2", 10)), (outcome_report("delivered", 4, "m1", "a"),)),
     ), {2: After(queue={("m2", "a", 10)}, rejected=["unknown_message"])}),
     # The reroute begins a batch between the outcome of n and n itself, which have the same time.
     Example("27", (
         Run(10, (_a,), (m("m", 1, t="y"),)),
-        Run(30, (_a, sub("y", {"t": "y"})), (m("n", 20, t="y"),), (act("reroute", 20, message_id="m"), told("delivered", 20, "n", "y"))),
+        Run(30, (_a, sub("y", {"t": "y"})), (m("n", 20, t="y"),), (act("reroute", 20, message_id="m"), outcome_report("delivered", 20, "n", "y"))),
     ), {2: After(queue={("m", "y", 20)}, unroutable={"m": ("no_match", "rerouted")}, rejected=[])}),
 ]  # fmt: skip

@@ -28,7 +28,7 @@ class Case:
 
     @property
     def arrivals(self) -> tuple[Arrival, ...]:
-        """All arrivals, in landing order; of a case without claims."""
+        """All arrivals in landing order, for a case without claims."""
         return tuple(arrival for arrival in self.landed if isinstance(arrival, Arrival))
 
     @property
@@ -61,7 +61,7 @@ def rulesets(draw: st.DrawFn) -> Ruleset:
 
 @st.composite
 def advised_rulesets(draw: st.DrawFn) -> Ruleset:
-    """``bake_time: auto``, whose bake time runs change: every mode that bakes."""
+    """``bake_time: auto`` in every mode that bakes. The bake time changes between runs."""
     tick = draw(st.sampled_from([None, None, None, 5]))
     order: Literal["ascending", "descending"] = draw(
         st.sampled_from(["ascending", "ascending", "descending"])
@@ -111,9 +111,9 @@ def claimed_rulesets(
 
 @st.composite
 def gap_rulesets(draw: st.DrawFn) -> Ruleset:
-    """Numbers that follow each other, up, down or round, with every ``on_gap``, one by one or as a whole.
+    """Contiguous numbers that ascend, descend or wrap, with every ``on_gap``, with or without ``hold``.
 
-    Starts are some way from the extremes of bigint, keys are not.
+    Keys can reach the extremes of bigint, but starts cannot.
     """
     on_gap: OnGap = draw(st.sampled_from(["wait", "skip", "stand_in", "stand_in", "suspend"]))
     direction = draw(st.sampled_from(["up", "down", "round"]))
@@ -151,7 +151,7 @@ def replacing_rulesets() -> st.SearchStrategy[Ruleset]:
 
 
 def partial_rulesets() -> st.SearchStrategy[Ruleset]:
-    """Sequences that leave as a whole, or after some time in part."""
+    """Sequences that are released as a whole, or in part after ``partial_after``."""
     gaps = st.one_of(gap_rulesets(), gap_rulesets(), replacing_rulesets())
     kinds = gaps.filter(lambda ruleset: ruleset.on_gap != "stand_in")
     kinds = st.one_of(kinds, kinds.filter(may_reopen).map(lambda ruleset: replace(ruleset, reopen=True)))
@@ -178,7 +178,7 @@ def may_reopen(ruleset: Ruleset) -> bool:
 
 @st.composite
 def starting_rulesets(draw: st.DrawFn) -> Ruleset:
-    """``start: auto`` with a time of its own after which the first number is known: with every ``on_gap``, up, down or round."""
+    """``start: auto`` with ``start_after``, for every ``on_gap`` and for ascending, descending or wrapping numbers."""
     on_gap: OnGap = draw(st.sampled_from(["wait", "wait", "skip", "skip", "stand_in", "suspend"]))
     direction = draw(st.sampled_from(["up", "up", "down", "round"]))
     return Ruleset(
@@ -197,8 +197,8 @@ def starting_rulesets(draw: st.DrawFn) -> Ruleset:
 
 
 @st.composite
-def both_ways_rulesets(draw: st.DrawFn) -> Ruleset:
-    """Keys of two parts, each with an order of its own."""
+def mixed_order_rulesets(draw: st.DrawFn) -> Ruleset:
+    """Two-part keys with a separate direction for each part."""
     key_types: tuple[KeyType, ...] = ("long", "integer")
     ruleset = draw(
         st.one_of(
@@ -213,13 +213,13 @@ def both_ways_rulesets(draw: st.DrawFn) -> Ruleset:
 
 @st.composite
 def ahead_of_time(draw: st.DrawFn, base: st.SearchStrategy[Ruleset]) -> Ruleset:
-    """The same, which does not believe arrival times that lie too far ahead: what is decided goes by when runs are."""
+    """Adds ``max_ahead``, which makes verdicts depend on the runs' clocks."""
     return replace(draw(base), max_ahead_us=draw(st.sampled_from([0, 3, 8])))
 
 
 @st.composite
 def written_in_parts(draw: st.DrawFn, base: st.SearchStrategy[Ruleset]) -> Ruleset:
-    """The same, now and then with keys of two parts, where they can be."""
+    """Sometimes uses two-part keys, if the ruleset allows them."""
     ruleset = draw(base)
     numbered = ruleset.key_type == "sequence" and ruleset.session_timeout_us is None
     if ruleset.key_type == "arrival":
@@ -230,7 +230,7 @@ def written_in_parts(draw: st.DrawFn, base: st.SearchStrategy[Ruleset]) -> Rules
 
 
 def value_rulesets() -> st.SearchStrategy[Ruleset]:
-    """Keys of every type of which only the order is known, in every mode they can have."""
+    """Every sorted key type, in every mode that it supports."""
     key_types: tuple[KeyType, ...] = ("integer", "double", "decimal", "numeral", "string", "time")
     baking = st.builds(
         Ruleset,
@@ -248,7 +248,7 @@ def value_rulesets() -> st.SearchStrategy[Ruleset]:
 
 @st.composite
 def crowded_rulesets(draw: st.DrawFn) -> Ruleset:
-    """More messages than there is room for."""
+    """Rulesets with a ``session_size`` small enough to overflow."""
     bakes = st.sampled_from([2, 8, 1_000])
     ruleset = draw(
         st.one_of(
@@ -271,14 +271,14 @@ def fifo_rulesets() -> st.SearchStrategy[Ruleset]:
 
 
 def ticking(base: st.SearchStrategy[Ruleset]) -> st.SearchStrategy[Ruleset]:
-    """The same with a heartbeat."""
+    """Adds a heartbeat."""
     return st.builds(
         lambda ruleset, tick: replace(ruleset, heartbeat_us=tick), base, st.sampled_from([3, 5, 10])
     )
 
 
 def reopening_rulesets(gaps: st.SearchStrategy[Ruleset] | None = None) -> st.SearchStrategy[Ruleset]:
-    """Sequences that begin again: of numbers that follow each other, one by one or as a whole, and of other keys."""
+    """``reopen`` for contiguous numbers, with or without ``hold``, and for other keys."""
     if gaps is not None:
         return gaps.filter(may_reopen).map(lambda ruleset: replace(ruleset, reopen=True))
     gaps = gap_rulesets().filter(may_reopen)
@@ -293,7 +293,7 @@ def reopening_rulesets(gaps: st.SearchStrategy[Ruleset] | None = None) -> st.Sea
 
 @st.composite
 def restarting_rulesets(draw: st.DrawFn) -> Ruleset:
-    """Senders that begin again under the same id, numbers too far ahead, ends after which repeats are repeats, unique ids."""
+    """Combinations of ``restart``, ``max_gap``, ``reopen_after`` and ``unique_ids``."""
     on_gap: OnGap = draw(st.sampled_from(["wait", "skip", "skip", "suspend"]))
     wrap_at = draw(st.sampled_from([None, None, 16, 15]))
     descending = wrap_at is None and draw(st.integers(0, 5)) == 0
@@ -332,7 +332,7 @@ def restarting_rulesets(draw: st.DrawFn) -> Ruleset:
 
 @st.composite
 def linked_restarting_rulesets(draw: st.DrawFn) -> Ruleset:
-    """Senders that begin again, whose messages cover several numbers or name the key before their own."""
+    """``restart`` combined with ``span_to`` or ``previous``."""
     ruleset = draw(restarting_rulesets().filter(lambda r: r.on_gap != "suspend" and r.step == 1))
     ruleset = replace(ruleset, hold=None, reopen_after_us=None)
     if ruleset.order == "ascending" and (ruleset.wrap_at is not None or draw(st.booleans())):
@@ -347,22 +347,22 @@ def linked_restarting_rulesets(draw: st.DrawFn) -> Ruleset:
 
 @st.composite
 def far_ahead_rulesets(draw: st.DrawFn) -> Ruleset:
-    """Numbers too far ahead, where senders do not begin again: with every ``on_gap``, as a whole, up, down or round, and with ticks."""
+    """``max_gap`` without ``restart``, with every ``on_gap``, ``hold``, either direction, wrapping and heartbeats."""
     ruleset = draw(st.one_of(gap_rulesets(), gap_rulesets(), ticking(gap_rulesets())))
     return replace(ruleset, max_gap=max(ruleset.step, draw(st.sampled_from([1, 2, 3, 5]))))
 
 
 @st.composite
 def with_unique_ids(draw: st.DrawFn, base: st.SearchStrategy[Ruleset]) -> Ruleset:
-    """The same, in which an id that comes again within some time is a repeat."""
-    # First in, first out with it is a mode of its own (queues, in tests/support/population.py).
+    """Adds ``unique_ids``: an id that arrives again within that duration is a duplicate."""
+    # First in, first out with unique ids is a separate mode (queues, in tests/support/population.py).
     ruleset = draw(base.filter(lambda r: r.time_to_live_us is None and r.key_type != "arrival"))
     return replace(ruleset, unique_ids_us=draw(st.sampled_from([1, 4, 8, 1_000])))
 
 
 @st.composite
-def more_crowded_rulesets(draw: st.DrawFn) -> Ruleset:
-    """More messages than there is room for, where the start is waited for, counters wrap, or numbers are of any length."""
+def more_overflow_rulesets(draw: st.DrawFn) -> Ruleset:
+    """A small ``session_size`` combined with ``start_after``, wrapping counters or numerals of any length."""
     numeral = st.builds(Ruleset, st.just("numeral"), bake_time_us=st.sampled_from([2, 8, 1_000]))
     wrapping = gap_rulesets().filter(lambda ruleset: ruleset.wrap_at is not None)
     numbered = st.one_of(starting_rulesets(), wrapping).filter(
@@ -376,7 +376,7 @@ def more_crowded_rulesets(draw: st.DrawFn) -> Ruleset:
 
 
 def paired_rulesets() -> st.SearchStrategy[Ruleset]:
-    """Settings of modes of their own together with those that have none: repeated ids, times and numbers too far ahead."""
+    """The modes combined with settings that have no mode of their own: ``unique_ids``, ``max_ahead`` and ``max_gap``."""
     modes = st.one_of(
         *[
             far_ahead_rulesets(),
@@ -385,7 +385,7 @@ def paired_rulesets() -> st.SearchStrategy[Ruleset]:
             partial_rulesets(),
             session_rulesets(),
         ],
-        *[reopening_rulesets(), linked_rulesets(), value_rulesets(), both_ways_rulesets()],
+        *[reopening_rulesets(), linked_rulesets(), value_rulesets(), mixed_order_rulesets()],
         *[restarting_rulesets(), ticking(st.one_of(replacing_rulesets(), linked_rulesets()))],
     )
     return st.one_of(
@@ -398,7 +398,7 @@ def paired_rulesets() -> st.SearchStrategy[Ruleset]:
 
 
 def mode_rulesets() -> st.SearchStrategy[Ruleset]:
-    """Any mode whose verdicts do not depend on when runs are: all but ``session_size``."""
+    """Any mode whose verdicts are independent of the runs' clocks, which excludes ``session_size``."""
     modes = st.one_of(
         rulesets(),
         session_rulesets(),
@@ -409,17 +409,17 @@ def mode_rulesets() -> st.SearchStrategy[Ruleset]:
         fifo_rulesets(),
         replacing_rulesets(),
         starting_rulesets(),
-        both_ways_rulesets(),
+        mixed_order_rulesets(),
     )
     return st.one_of(modes, modes, ticking(modes))
 
 
 def keys(ruleset: Ruleset) -> st.SearchStrategy[int]:
     """Mostly a few numbers near the start, on the grid and off it; now and then an extreme of bigint."""
-    # What is to leave as a whole has to be whole now and then, and what begins again to end.
+    # With `hold` or `reopen`, sequences must be short enough to complete sometimes.
     places = st.integers(-2, 9) if ruleset.hold is None and not ruleset.reopen else st.integers(-1, 4)
     if ruleset.compares:
-        # Two streams that follow each other, now and then.
+        # This sometimes gives two consecutive streams.
         places = st.one_of(st.integers(-1, 4), st.integers(-2, 9))
     if ruleset.wrap_at is not None:
         first = ruleset.wrap_at - 3 if ruleset.start == "auto" else ruleset.start
@@ -440,13 +440,13 @@ def within_bigint(number: int) -> int:
 
 
 def identities() -> st.SearchStrategy[str | None]:
-    """Few, so that claims meet their messages; now and then none."""
+    """Few distinct ids, so that claims match messages. Sometimes the id is missing."""
     return st.sampled_from(["p", "q", "r", "s", None])
 
 
 @st.composite
 def arrivals(draw: st.DrawFn, ruleset: Ruleset, with_last: bool = True) -> Arrival:
-    """One message; few ids and bodies, so that repeats and conflicts happen."""
+    """One message. There are few distinct ids and bodies, so that duplicates and conflicts occur."""
     total: int | None = None
     is_last = False
     if with_last:
@@ -469,7 +469,7 @@ def arrivals(draw: st.DrawFn, ruleset: Ruleset, with_last: bool = True) -> Arriv
 
 @st.composite
 def links(draw: st.DrawFn, ruleset: Ruleset, key: int) -> tuple[int | None, int | None]:
-    """How far a message reaches, or the key it names: mostly near by, now and then none or a wrong one."""
+    """A message's ``span_to`` or ``previous``: usually near its key, and sometimes missing or invalid."""
     if ruleset.link is None:
         return None, None
     distance = draw(st.sampled_from([0, 0, 0, 0, 1, 1, 1, 2, 2, 3, 6, -1, HIGHEST_BIGINT]))
@@ -484,7 +484,7 @@ def links(draw: st.DrawFn, ruleset: Ruleset, key: int) -> tuple[int | None, int 
 
 @st.composite
 def claims(draw: st.DrawFn, ruleset: Ruleset) -> Claim:
-    """One claim, now and then of a key that is none."""
+    """One claim, sometimes with an invalid key."""
     return Claim(
         message_id=draw(st.sampled_from("xyz")),
         key=draw(st.one_of(keys(ruleset), keys(ruleset), keys(ruleset), st.none())),
@@ -494,12 +494,12 @@ def claims(draw: st.DrawFn, ruleset: Ruleset) -> Claim:
 
 
 def last_flags(ruleset: Ruleset) -> st.SearchStrategy[bool]:
-    """Whether messages say which is the last; where nothing leaves or begins again without, they do."""
+    """Whether messages declare a last number. They always do with ``hold`` or ``reopen``, which need one."""
     return st.booleans() if ruleset.hold is None and not ruleset.reopen else st.just(True)
 
 
 def landings(ruleset: Ruleset, with_last: bool) -> st.SearchStrategy[Arrival | Claim]:
-    """One message, or one of those that claim them."""
+    """One message or claim."""
     message = arrivals(ruleset, with_last)
     if ruleset.time_to_live_us is None:
         return message
@@ -508,7 +508,7 @@ def landings(ruleset: Ruleset, with_last: bool) -> st.SearchStrategy[Arrival | C
 
 @st.composite
 def drops(draw: st.DrawFn, ruleset: Ruleset) -> list[Drop]:
-    """Now and then operators throw away what is held; sessions know no such action, nor messages that say what they follow."""
+    """Occasional ``drop`` actions. Sessions and linked messages do not support them."""
     if ruleset.session_timeout_us is not None or ruleset.link is not None or draw(st.integers(0, 2)):
         return []
     sign = -1 if ruleset.order == "descending" else 1
@@ -521,7 +521,7 @@ def drops(draw: st.DrawFn, ruleset: Ruleset) -> list[Drop]:
 
 @st.composite
 def clocks(draw: st.DrawFn) -> list[int]:
-    """Clocks of one to five runs, never going back, sometimes standing still."""
+    """The clocks of one to five runs. They never decrease, and are sometimes equal."""
     return sorted(draw(st.lists(st.integers(0, LATEST_CLOCK_US), min_size=1, max_size=5)))
 
 
@@ -529,12 +529,12 @@ def clocks(draw: st.DrawFn) -> list[int]:
 def cases(
     draw: st.DrawFn, of: st.SearchStrategy[Ruleset] | None = None, maximum: int = 14, with_drops: bool = False
 ) -> Case:
-    """Arrivals landing in any run: with their clock, before it (pending) or after it (late landing)."""
+    """Arrivals that land in any run: on time, early (and so pending) or late."""
     ruleset = draw(rulesets() if of is None else of)
     messages = draw(st.lists(landings(ruleset, draw(last_flags(ruleset))), max_size=maximum))
     run_clocks = draw(clocks())
     dropped = draw(drops(ruleset)) if with_drops else []
-    if dropped:  # two runs of one clock: which of them took an action or a message in is not in their moments
+    if dropped:  # with equal clocks, moments do not show which run ingested an action or a message
         run_clocks = sorted(set(run_clocks))
     landing = [draw(st.integers(0, len(run_clocks) - 1)) for _ in messages]
     asked = [(draw(st.integers(0, len(run_clocks) - 1)), drop) for drop in dropped]
@@ -551,7 +551,7 @@ def cases(
 
 @dataclass(frozen=True)
 class Recut:
-    """The same arrivals in one run and cut in several; ``origin[i]`` is the whole's index of cut's i-th."""
+    """The same arrivals in one run and in several. Arrival ``i`` of ``cut`` is arrival ``origin[i]`` of ``whole``."""
 
     whole: Case
     cut: Case

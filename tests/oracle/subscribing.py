@@ -1,6 +1,7 @@
 """Whether a message matches a subscription, checked one predicate at a time.
 
-Written from the text, and not from the SQL. Properties are texts; the value of a predicate says how they are compared.
+It is written from the rules and not from the SQL. Properties are strings. The type of a predicate's value
+decides the comparison.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ _WHOLE_DIGITS, _FRACTION_DIGITS = 20, 18
 
 @dataclass(frozen=True)
 class Predicate:
-    """What one property has to be; `type` where the value does not say it."""
+    """A condition on one property. `type` is needed if the value does not imply it."""
 
     name: str
     operator: str
@@ -38,7 +39,7 @@ class Predicate:
         if self.operator == "eq" and isinstance(self.value, str) and not (self.type or self.ignore_case):
             return found == self.value
         if self.operator in ("prefix", "suffix", "contains", "pattern"):
-            return self._holds_of_text(found)
+            return self._matches_text(found)
         if self.operator == "bits":
             number = as_number(found)
             return (
@@ -60,21 +61,21 @@ class Predicate:
             }[self.operator]
         )  # fmt: skip
 
-    def _holds_of_text(self, found: str) -> bool:
+    def _matches_text(self, found: str) -> bool:
         value = str(self.value)
         if self.operator == "pattern":
             return re.search(value, found, re.IGNORECASE if self.ignore_case else 0) is not None
         if self.ignore_case:
             found, value = found.lower(), value.lower()
-        found_there = {
+        matches = {
             "prefix": found.startswith(value),
             "suffix": found.endswith(value),
             "contains": value in found,
         }
-        return found_there[self.operator]
+        return matches[self.operator]
 
     def _pair(self, found: str, value: Any) -> tuple[Any, Any] | None:
-        """Both sides as what the value is; None: the property is no such thing."""
+        """Converts both sides to the value's type. Returns None if a conversion fails."""
         kind = self.type or kind_of(value)
         if kind == "text" and self.ignore_case:
             found, value = found.lower(), str(value).lower()
@@ -89,7 +90,7 @@ def kind_of(value: Any) -> str:
 
 
 def as_kind(text: str, kind: str) -> Any:
-    """The text as a value of that kind; None: it is none."""
+    """Converts text to the given type. Returns None if it is invalid."""
     if kind == "number":
         return as_number(text)
     if kind == "boolean":
@@ -100,15 +101,15 @@ def as_kind(text: str, kind: str) -> Any:
 
 
 def as_number(text: str) -> Decimal | None:
-    """A decimal of up to 20 digits before the point and 18 behind it."""
+    """A decimal with up to 20 digits before the point and 18 after it."""
     if not _NUMBER.fullmatch(text):
         return None
     number = Decimal(text.strip())
     exact = number.normalize()
     _, digits, exponent = exact.as_tuple()
     assert isinstance(exponent, int)
-    is_held = len(digits) + exponent <= _WHOLE_DIGITS and -exponent <= _FRACTION_DIGITS
-    return exact if is_held or not number else None
+    fits = len(digits) + exponent <= _WHOLE_DIGITS and -exponent <= _FRACTION_DIGITS
+    return exact if fits or not number else None
 
 
 def as_time(text: str) -> datetime | None:

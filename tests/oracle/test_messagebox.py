@@ -1,4 +1,4 @@
-"""The MessageBox's simulator against the worked examples, and against itself however its input is cut."""
+"""Checks the MessageBox simulator against the worked examples, and with its input split into different runs."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tests.oracle.messagebox_examples import EXAMPLES, After, Example
 
 
 def seen(box: MessageBox) -> After:
-    """All that an example may look at."""
+    """The state that an example can check."""
     return After(
         queue=[(r.message_id, r.subscription, r.enqueued_at or 0) for r in box.references if r.where == "Q"],
         suspended=[
@@ -52,13 +52,13 @@ def cases() -> list[tuple[Run, ...]]:
     return [random_case(seed) for seed in range(3000)]
 
 
-def test_runs_give_what_a_rebuild_gives(cases: list[tuple[Run, ...]]) -> None:
+def test_incremental_runs_equal_a_rebuild(cases: list[tuple[Run, ...]]) -> None:
     for seed, runs in enumerate(cases):
         *_, box = run_by_run(runs)
         assert box == rebuilt(runs), seed
 
 
-def test_a_cut_changes_nothing_of_what_lands_in_time(cases: list[tuple[Run, ...]]) -> None:
+def test_clocks_do_not_affect_records_that_land_on_time(cases: list[tuple[Run, ...]]) -> None:
     for seed, runs in enumerate(cases):
         whole = [in_time(runs, clocks) for clocks in ((40.0,), (9.0, 40.0), (7.0, 21.0, 33.0, 40.0))]
         boxes = [rebuilt(cut) for cut in whole]
@@ -97,12 +97,12 @@ def check_state(box: MessageBox, seed: int) -> None:
 
 def test_every_rule_and_pair_of_rules_happens_often_enough(cases: list[tuple[Run, ...]]) -> None:
     assert not too_rare(cases)
-    # Each way in which a rule can go, too.
+    # Each branch of a rule must also occur often enough.
     ways = Counter(way for runs in cases for way in rebuilt(runs).rules)
     assert not {way: count for way, count in ways.items() if count < RARE * len(cases)}
 
 
-def test_a_simpler_order_of_events_would_not_do(
+def test_a_simpler_event_order_would_make_rebuilds_differ(
     cases: list[tuple[Run, ...]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def simpler(place: messagebox.Place) -> tuple[float, int, int]:

@@ -23,7 +23,7 @@ from resequencer.setup.environment import broker_directory
 Record = tuple[int, Any, Any]
 
 LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
-# As it stands between the quotes of a JAAS setting.
+# Escaped for use between the quotes of a JAAS setting.
 PASSWORD = r"hush'\\\"${x} %s;{{ é"
 
 PROPERTIES = """
@@ -56,9 +56,9 @@ def _jvm() -> Any:
     return SparkSession.active()._jvm
 
 
-def _wait_until(is_so: Callable[[], bool]) -> None:
+def _wait_until(condition: Callable[[], bool]) -> None:
     deadline = time.monotonic() + 60
-    while not is_so():
+    while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.05)
 
@@ -79,11 +79,11 @@ def _write(
 
 @dataclass
 class Broker:
-    """A broker that runs."""
+    """A running broker."""
 
     servers: str
     guarded: str
-    """The address that asks for the user `me` and PASSWORD."""
+    """The address that requires the user `me` and PASSWORD."""
 
     def landing(self, **options: Any) -> dict[str, Any]:
         """`resequencer__landing` for topics of this broker."""
@@ -147,7 +147,7 @@ class Broker:
         _wait_until(lambda: count() == partitions)
 
     def delete_before(self, topic: str, partition: int, offset: int) -> None:
-        """What retention does: no record below the offset is there any more."""
+        """Delete all records below the offset, as retention does."""
         kafka = _jvm().org.apache.kafka
         records = kafka.clients.admin.RecordsToDelete
         # py4j does not find a static method that has the name of an instance method.
@@ -192,12 +192,12 @@ class Broker:
         return int(answer.partitionResult(asked).get().offset())
 
     def read(self, topic: str) -> DataFrame:
-        """All that a topic has, as Spark itself reads it."""
+        """All records of a topic, read by Spark's own Kafka source."""
         reader = SparkSession.active().read.format("kafka").option("kafka.bootstrap.servers", self.servers)
         return reader.option("subscribe", topic).load()
 
     def send_numbers(self, topic: str, first: int, last: int) -> None:
-        """Write records `first` to before `last` of 40 sequences, each of which counts from 1."""
+        """Write records `first` to `last - 1`, spread over 40 sequences that each count from 1."""
         numbers = (
             SparkSession.active()
             .range(first, last)

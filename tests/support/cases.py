@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from tests.support.scenario import OUTLETS
 
 PREFIX = "resequencer__"
-LEFT_AT = {"released": "released_at", "bypass": "bypassed_at", "failure": "failed_at"}
+VERDICT_TIME = {"released": "released_at", "bypass": "bypassed_at", "failure": "failed_at"}
 REF = re.compile(r"\{\{ ref\('(\w+)'\) \}\}")
 VERDICT = re.compile(r"(\w+) ?(\w+)?(?: ?@ (\S+))?")
 
@@ -24,7 +24,7 @@ def answers(project, case):
 
 
 def shown(micros):
-    """A time in UTC, without the zeros that end its fraction."""
+    """A time in UTC, without trailing zeros in its fraction."""
     return (
         None
         if micros is None
@@ -38,12 +38,12 @@ def shortest(time):
 
 
 def agrees(wanted, outlet, row):
-    """What the case leaves out is not compared."""
+    """Compares only the fields that the case specifies."""
     wanted_outlet, reason, at = VERDICT.fullmatch(wanted).groups()
     return (
         outlet == wanted_outlet
         and reason in (None, row.get("reason"))
-        and (at is None or shown(row[LEFT_AT[outlet]]).startswith(shortest(at)))
+        and (at is None or shown(row[VERDICT_TIME[outlet]]).startswith(shortest(at)))
     )
 
 

@@ -1,4 +1,4 @@
-"""A standalone Spark cluster on this machine, whose workers know nothing of this project."""
+"""A standalone Spark cluster on this machine, whose workers cannot import this project."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.support.java import COMPILES_ONCE
 from tests.support.spark_home import free_port, listens
 
 _SECONDS = 300
-# Python as it is, with the libraries beside it but without what is only linked there, such as this project.
+# Python with its installed libraries, but without editable installs such as this project.
 _PYTHON = '#!/bin/sh\nPYTHONPATH="{libraries}:$PYTHONPATH" exec "{python}" -S "$@"\n'
 
 
@@ -32,10 +32,10 @@ class Cluster:
 
 @contextmanager
 def standalone_cluster(home: Path, workers: int) -> Iterator[Cluster]:
-    """A cluster with so many workers of one core each, stopped at the end.
+    """A cluster of single-core workers, which stops after the block.
 
     Raises:
-        AssertionError: it did not start; with the end of its logs.
+        AssertionError: the cluster did not start. The message has the end of its logs.
     """
     home.mkdir()
     spark_home = Path(pyspark.__file__).parent
@@ -48,7 +48,7 @@ def standalone_cluster(home: Path, workers: int) -> Iterator[Cluster]:
     environment = _without_ours(
         {"SPARK_HOME": str(spark_home), "SPARK_LOCAL_IP": "127.0.0.1", "PATH": f"{python.parent}:{os.environ['PATH']}"}
     )  # fmt: skip
-    # For master, workers and executors, which would each compile for longer than they work.
+    # Otherwise the master, workers and executors would spend more time compiling than working.
     environment["JAVA_TOOL_OPTIONS"] = f"{COMPILES_ONCE} {os.environ.get('SPARK_SUBMIT_OPTS', '')}"
     port = free_port()
     address = f"spark://127.0.0.1:{port}"
@@ -60,13 +60,13 @@ def standalone_cluster(home: Path, workers: int) -> Iterator[Cluster]:
                 cwd=home, env=environment, stdout=log, stderr=log, start_new_session=True,
             )  # fmt: skip
 
-    def told() -> str:
+    def describe_failure() -> str:
         logs = (path.read_text(errors="replace")[-2000:] for path in home.glob("*.log"))
         return "the cluster did not start:\n" + "\n".join(logs)
 
     started = [start("master", "org.apache.spark.deploy.master.Master", "--port", str(port))]
     try:
-        wait_until(lambda: listens(port), told)
+        wait_until(lambda: listens(port), describe_failure)
         for number in range(workers):
             started.append(
                 start(
@@ -74,7 +74,9 @@ def standalone_cluster(home: Path, workers: int) -> Iterator[Cluster]:
                     "--cores", "1", "--memory", "2g", "--work-dir", str(home / f"work-{number}"),
                 )
             )  # fmt: skip
-        wait_until(lambda: (home / "master.log").read_text().count("Registering worker") == workers, told)
+        wait_until(
+            lambda: (home / "master.log").read_text().count("Registering worker") == workers, describe_failure
+        )
         yield Cluster(address, started[1:])
     finally:
         for process in reversed(started):
@@ -82,7 +84,7 @@ def standalone_cluster(home: Path, workers: int) -> Iterator[Cluster]:
 
 
 def stop(process: subprocess.Popen[bytes]) -> None:
-    """Kills a process of the cluster, with all that it has started."""
+    """Kills a process of the cluster and its children."""
     with suppress(ProcessLookupError):
         os.killpg(process.pid, signal.SIGKILL)
     process.wait(30)
@@ -95,13 +97,13 @@ def _without_ours(more: Mapping[str, str]) -> dict[str, str]:
     return {**inherited, **more}
 
 
-def wait_until(is_so: Callable[[], bool], told: Callable[[], str]) -> None:
-    """Waits for something to become so.
+def wait_until(condition: Callable[[], bool], describe_failure: Callable[[], str]) -> None:
+    """Waits until a condition is true.
 
     Raises:
-        AssertionError: it did not in time; with what is `told` then.
+        AssertionError: the wait timed out. The message comes from `describe_failure`.
     """
     deadline = time.monotonic() + _SECONDS
-    while not is_so():
-        assert time.monotonic() < deadline, told()
+    while not condition():
+        assert time.monotonic() < deadline, describe_failure()
         time.sleep(0.2)

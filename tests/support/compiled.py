@@ -12,7 +12,7 @@ CLOCK = "2026-03-01T11:00:00Z"
 
 
 def compiled(project: Project, model: str) -> str:
-    """The statement a run would write the model with now."""
+    """The statement that a run would now use to write the model."""
     assert project.invoke("compile", "--select", model, as_of=CLOCK).success
     (path,) = (project.landing.parent / "target" / "compiled").rglob(f"{model}.sql")
     return path.read_text()

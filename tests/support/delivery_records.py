@@ -20,7 +20,7 @@ def outcome(message_id: str, what: str, second: int, detail: str | None = None) 
     return {"message_id": message_id, "outcome": what, "at": moment(second), "detail": detail}
 
 
-def acted(
+def action_record(
     number: int, action: str, sequence_id: str, second: int, *, start: int | None = None
 ) -> dict[str, Any]:
     return {

@@ -10,23 +10,23 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from tests.support.process import heed_interrupts, left_running
+from tests.support.process import left_running, restore_sigint
 
 from .small_project import environment
 
-# Small tasks for many minutes; between two of them Spark ends a job at once.
+# Runs small tasks for many minutes. Spark can cancel a job at once between two tasks.
 ENDLESS = "select count(*) as n from range(0, 200000000000, 1, 10000) where hash(id) = 5"
 SOON = 60
 
 
 def started(project: Path) -> subprocess.Popen[str]:
-    """A `dbt run` whose endless statement is at work."""
+    """Starts `dbt run` and waits until its endless statement is running."""
     log = project / "logs" / "dbt.log"
     log.unlink(missing_ok=True)
     process = subprocess.Popen(
         [sys.executable, "-m", "dbt.cli.main", "--no-use-colors", "run"], cwd=project, env=environment(project),
         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True,
-        preexec_fn=heed_interrupts,
+        preexec_fn=restore_sigint,
     )  # fmt: skip
     while process.poll() is None and not (log.exists() and ENDLESS in log.read_text()):
         time.sleep(0.2)
@@ -36,7 +36,7 @@ def started(project: Path) -> subprocess.Popen[str]:
 
 
 def ended(process: subprocess.Popen[str]) -> str:
-    """What it printed, once it and all it started have ended."""
+    """Waits for the process and its children to end. Returns its output."""
     try:
         output = process.communicate(timeout=SOON)[0]
     finally:

@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 def environment_with(*requirements):
-    """The folder of its commands. If it has pyspark 4, that has Delta's jars."""
+    """Returns the environment's bin folder. If it includes pyspark 4, Delta's jars are installed too."""
     folder = ROOT / "target/environments" / sha256(" ".join(requirements).encode()).hexdigest()[:12]
     folder.parent.mkdir(parents=True, exist_ok=True)
     uv, python = Path(sys.executable).with_name("uv"), folder / "bin/python"

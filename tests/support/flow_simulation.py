@@ -1,4 +1,4 @@
-"""A producer that sends as far as it is told to, a channel that loses and reorders, and the buffer behind it."""
+"""Simulates a producer that obeys flow control, a channel that loses and reorders messages, and the buffer."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True)
 class Window:
-    """What `resequencer__flow_control` says of a sequence that counts from 1, from the formula."""
+    """The row of `resequencer__flow_control` for a sequence that counts from 1, computed from the formula."""
 
     next_expected: int
     window_end: int
@@ -19,7 +19,7 @@ class Window:
 
 @dataclass
 class Resequencer:
-    """The buffer of one sequence, pure next-expected: what has come, and what has left in order."""
+    """The buffer of one sequence. It releases only the next expected number."""
 
     session_size: int
     next_expected: int = 1
@@ -28,7 +28,7 @@ class Resequencer:
     arrived: list[int] = field(default_factory=list)
 
     def run(self) -> Window:
-        """Takes in what has arrived, lets go what can go, and says what may be sent."""
+        """Ingests the arrivals, releases the ready messages, and returns the send window."""
         self.held.update(number for number in self.arrived if number >= self.next_expected)
         self.highest_received = max([self.highest_received, *self.arrived])
         self.arrived.clear()
@@ -49,7 +49,7 @@ class Resequencer:
 
 @dataclass(frozen=True)
 class Channel:
-    """What becomes of a message: lost, or there after a time."""
+    """A channel loses, duplicates or delays each message."""
 
     loss: float
     repeats: float
@@ -58,7 +58,7 @@ class Channel:
 
 @dataclass
 class Producer:
-    """Has `rate` more messages to send each tick; sends them up to `window_end`, and again what is missing."""
+    """Produces `rate` messages per tick, sends them up to `window_end`, and resends missing ones."""
 
     rate: int
     channel: Channel
@@ -78,14 +78,14 @@ class Producer:
                 self.under_way.append((tick + self.chance.randint(0, self.channel.latency), number))
 
     def work(self, tick: int) -> None:
-        """One tick: what there is to send, as far as it may be."""
+        """One tick: sends the available messages that fit in the window."""
         self.ready += self.rate
         while self.last_sent < min(self.ready, self.window_end):
             self.last_sent += 1
             self.send(self.last_sent, tick)
 
-    def heed(self, window: Window, tick: int) -> None:
-        """After a run: how far it may send now, and what is to be sent again."""
+    def apply_window(self, window: Window, tick: int) -> None:
+        """After a run, updates the window and resends missing messages."""
         self.window_end = window.window_end
         for start, end in window.missing:
             for number in range(start, end + 1):
@@ -93,7 +93,7 @@ class Producer:
                     self.send(number, tick)
 
     def deliver(self, tick: int) -> list[int]:
-        """What arrives by now."""
+        """The numbers that arrive by this tick."""
         arriving = [number for due, number in self.under_way if due <= tick]
         self.under_way = [(due, number) for due, number in self.under_way if due > tick]
         return arriving
@@ -101,7 +101,7 @@ class Producer:
 
 @dataclass(frozen=True)
 class Outcome:
-    """How a simulation went: messages held after each run, and how much of what there was to send was sent."""
+    """A simulation's counts of messages: held after each run, sent, and available to send."""
 
     held: list[int]
     sent: int
@@ -111,7 +111,7 @@ class Outcome:
 def simulate(
     *, session_size: int, rate: int, interval: int, channel: Channel, ticks: int, seed: int
 ) -> Outcome:
-    """Runs every `interval` ticks, a producer that works every tick and hears of a run at once."""
+    """A run happens every `interval` ticks. The producer works every tick, and sees each run's result at once."""
     resequencer = Resequencer(session_size)
     producer = Producer(
         rate, channel, random.Random(seed), window_end=session_size, resends_after=channel.latency
@@ -123,5 +123,5 @@ def simulate(
         if tick % interval == 0:
             window = resequencer.run()
             held.append(window.buffered)
-            producer.heed(window, tick)
+            producer.apply_window(window, tick)
     return Outcome(held, producer.last_sent, producer.ready)

@@ -10,8 +10,8 @@ from tests.support.project import Project
 from resequencer.cli.follow import LOOK_MACRO, News, keep_news
 
 
-def looked(project: Project, **settings: Any) -> News:
-    """What a look finds, over the lake of the tests."""
+def check_for_input(project: Project, **settings: Any) -> News:
+    """The result of one check of the test's lake."""
     found: list[News] = []
     project.callbacks = [partial(keep_news, found.append)]
     assert project.invoke("run-operation", LOOK_MACRO, **settings).success

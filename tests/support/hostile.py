@@ -1,4 +1,4 @@
-"""Records with one hostile value each, among good ones that nothing may touch."""
+"""Records with one hostile value each, mixed with good records that must be unaffected."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 LARGEST = 9_223_372_036_854_775_807
 XML_BOMB = '<!DOCTYPE a [<!ENTITY b "bb"><!ENTITY c "&b;&b;&b;&b;">]><a><b>&c;&c;&c;</b></a>'
 
-# As JSON, so that what Python cannot write is among them; None: the field is left out.
+# These are JSON text, to include values that Python cannot write. None omits the field.
 VALUES: list[str | None] = [
     None,
     "null",
@@ -55,9 +55,9 @@ VALUES: list[str | None] = [
     '{"a":' * 300 + "1" + "}" * 300,
 ]
 TEN_MEGABYTES = json.dumps("x" * 10_000_000)
-# What stands between the separators of HL7, X12, EDIFACT, FIX and CSV.
+# A field between the separators of HL7, X12, EDIFACT, FIX or CSV.
 TEXT_FIELD = re.compile(r"[^|^*~+:=,'\x00-\x1f]+")
-# Not one is a record: quotes that do not close, and what follows a record.
+# Invalid records, such as those with an unclosed quote or trailing text.
 LINES = ['{"id": "broken', '{"id": "broken"} "', '{"id": "broken", "n": 1, }', "NaN"]
 
 COLUMNS = {
@@ -82,14 +82,14 @@ def record(**fields: Any) -> str:
 
 
 def with_value(field: str, value: str | None, **fields: Any) -> str:
-    """A good record but for one field, as a line of JSON."""
+    """A good record with one field replaced, as a line of JSON."""
     others = {name: v for name, v in {**GOOD, **fields}.items() if name != field}
     text = json.dumps(others)
     return text if value is None else f'{text[:-1]}, "{field}": {value}}}'
 
 
 def landing(part: int) -> tuple[list[str], set[str]]:
-    """Lines of one file, the hostile ones among the good, and the ids of the good ones."""
+    """Returns the hostile and good lines of one file, and the ids of the good ones."""
     lines: list[str] = []
     good: set[str] = set()
     hostile = [
@@ -108,8 +108,8 @@ def landing(part: int) -> tuple[list[str], set[str]]:
     return lines, good
 
 
-def spoilt_cells(line: str) -> list[str]:
-    """A line of CSV, each time with one hostile value in one cell, as it is and in quotes."""
+def corrupted_cells(line: str) -> list[str]:
+    """Variants of a CSV line, each with one hostile value in one cell, both unquoted and quoted."""
     cells = line.split(",")
     variants = []
     for place in range(len(cells)):
@@ -121,7 +121,7 @@ def spoilt_cells(line: str) -> list[str]:
 
 
 def broken(line: str) -> list[str]:
-    """A record of any format, each time as text that is none."""
+    """Malformed variants of a record of any format."""
     return [
         line[: len(line) // 2],
         line + line,
@@ -132,17 +132,20 @@ def broken(line: str) -> list[str]:
     ]
 
 
-def spoilt(line: str, turn: int = 0) -> list[str]:
-    """A record of any format, each time with something wrong: one hostile value in one field, or text that is none."""
+def corrupted(line: str, turn: int = 0) -> list[str]:
+    """Variants of a record of any format. Each is malformed, or has one hostile value in one field."""
     variants = broken(line)
     for number, (before, after) in enumerate(fields_of(line).values()):
-        # Each field gets a third of the values, and another third in each turn.
+        # Each field gets a third of the values. `turn` selects which third.
         variants += [put_between(before, value, after) for value in VALUES[(number + turn) % 3 :: 3]]
     return [variant for variant in variants if variant.strip()]
 
 
 def with_ten_megabytes(line: str, settings: str) -> list[str]:
-    """A record with 10 MB in one field: in each that the settings name; where fields have no names, in four along the record."""
+    """Variants of a record with 10 MB in one field.
+
+    Each field that the settings name is used. If fields have no names, four evenly spaced ones are used.
+    """
     fields = fields_of(line)
     words = set(re.findall(r"\w+", settings))
     chosen = [around for path, around in fields.items() if path[-1] in words]
@@ -151,12 +154,15 @@ def with_ten_megabytes(line: str, settings: str) -> list[str]:
 
 
 def put_between(before: str, value: str | None, after: str) -> str:
-    """A value in place of a field: as it is in JSON, without its quotes in text."""
+    """Replaces a field with a value. The value keeps its quotes in JSON, and loses them in text."""
     return before + ((value or "null") if before.startswith("{") else (value or "").strip('"')) + after
 
 
 def fields_of(line: str) -> dict[Sequence[str | int], tuple[str, str]]:
-    """The text before and after each field of a record, by its path: of JSON at any depth, else between separators."""
+    """The text before and after each field, by path.
+
+    Fields are JSON values at any depth, or text between separators.
+    """
     if not line.startswith("{"):
         return {(one.start(),): (line[: one.start()], line[one.end() :]) for one in TEXT_FIELD.finditer(line)}
     fields: dict[Sequence[str | int], tuple[str, str]] = {}
@@ -171,7 +177,7 @@ def fields_of(line: str) -> dict[Sequence[str | int], tuple[str, str]]:
 
 
 def paths_in(value: Any) -> Iterator[tuple[str | int, ...]]:
-    """Of all fields of objects and elements of arrays."""
+    """The paths of all object fields and array elements."""
     if isinstance(value, dict | list):
         for name, inner in value.items() if isinstance(value, dict) else enumerate(value):
             yield (name,)

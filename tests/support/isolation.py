@@ -13,7 +13,8 @@ from resequencer.setup import class_archive
 def pytest_configure(config):
     os.environ.pop("CI", None)
 
-    # Hypothesis would choose by that variable whether it replays earlier failures and fails on a slow machine.
+    # Hypothesis would use that variable to decide whether to replay earlier failures, and to fail on a slow
+    # machine.
     is_long = "RESEQUENCER_TIMES_EXAMPLES" in os.environ
     settings.register_profile("everywhere", settings.get_profile("ci"), derandomize=not is_long)
     settings.load_profile("everywhere")
@@ -27,7 +28,7 @@ def pytest_configure(config):
 
 @pytest.fixture(autouse=True)
 def no_starting_spark():
-    """A dbt command that fails early leaves Spark starting. That thread must not meet this test's patches."""
+    """A dbt command that fails early leaves Spark starting. That thread must not see this test's patches."""
     for thread in threading.enumerate():
         if thread.name == "spark-start":
             thread.join()

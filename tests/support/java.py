@@ -2,25 +2,25 @@
 
 import sys
 
-# Java has room for what it compiles, and looks for none. A metastore that is thrown away need not wait for the disk.
-# Hadoop starts `chmod` for each file that it writes; on Linux that needs no second process in between.
+# The code cache is large enough that Java need not sweep it. A temporary metastore need not wait for the
+# disk. Hadoop starts `chmod` for each file that it writes, and on Linux that needs no helper process.
 ALWAYS = (
     "-XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:SweeperThreshold=10 -Dderby.system.durability=test"
     + (" -Djdk.lang.Process.launchMechanism=VFORK" if sys.platform == "linux" else "")
 )
-# A short life on few cores: compiling less is faster.
+# A short-lived process on few cores is faster if it compiles less.
 COMPILES_ONCE = f"{ALWAYS} -XX:TieredStopAtLevel=1"
 SHORT_LIFE = f"{COMPILES_ONCE} -Xmn512m -Xms1g"
-# Over a few rows a query that is run once is not worth compiling, and a sort or a table that is joined needs no page of 64 MB,
-# which Spark takes where there is memory for it; nor does a task need a block of 4 MB to be sent in.
+# A query that runs once over a few rows is not worth compiling. Its sorts and joins do not need the 64 MB
+# pages that Spark allocates if memory allows, and its tasks do not need 4 MB broadcast blocks.
 FEW_ROWS = (
     "-Dspark.sql.codegen.wholeStage=false -Dspark.sql.codegen.factoryMode=NO_CODEGEN -Dspark.buffer.pageSize=1m"
     " -Dspark.broadcast.blockSize=256k"
 )
 
-# Most of a small run is planning, by code that is wide and runs seldom: for its first many minutes Java compiles
-# for longer than what it compiles saves. So what it puts into one method is kept small, and what costs it most is left out; that takes a
-# quarter of a run's time, and more of the first runs'.
+# A small run is mostly planning, which executes a lot of code a few times each. For many minutes, compiling
+# that code costs more time than it saves. These options limit inlining and disable the costliest
+# optimizations. They save a quarter of a run's time, and more in the first runs.
 COMPILES_LITTLE = (
     "-XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600"
     " -XX:C1MaxInlineLevel=4 -XX:C1MaxInlineSize=20"
@@ -28,16 +28,17 @@ COMPILES_LITTLE = (
     " -XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200 -XX:Tier4CompileThreshold=30000"
     " -XX:Tier4BackEdgeThreshold=80000"
 )
-# The queries, each of them another and over a few rows, are best not compiled at all, where `compiled_queries` does not ask
-# for it. Large pages of memory, where the system has them, save a twentieth of Java's time; so does a young generation in which
-# the plans of a run die. The heap grows only if it must. Spark notes the stack of every query, which is a thousand calls deep.
+# Queries are all different and read few rows, so they are not compiled unless a test uses `compiled_queries`.
+# Huge pages, if available, save 5% of Java's time. So does a young generation that is large enough for a
+# run's plans. The heap grows only if it must. Spark records the stack of every query, which is a thousand
+# calls deep.
 LONG_LIFE = (
     f"{ALWAYS} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
     f" -Xmn1500m -Xms3500m -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64 {FEW_ROWS}"
 )
-# Over a few rows there is nothing to adapt to: each part of a query that is planned once more when another has run costs a tenth
-# of a run. One task reads the few files of a table, as each would unpack the whole plan; what is spread still goes to two.
-# `make build` has none of this, and `compiled_queries` takes back all but the check of plans.
+# Adaptive execution gains nothing on a few rows, and its replanning costs a tenth of a run. One task reads
+# all files of a table, because each task would deserialize the whole plan. Shuffles still use two tasks.
+# `make build` uses none of these options, and `compiled_queries` reverts all except the plan validation.
 PLANS_ONCE = "-Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false -Dspark.sql.files.minPartitionNum=1"
 
 if __name__ == "__main__":

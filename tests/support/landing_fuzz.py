@@ -1,4 +1,4 @@
-"""Landing files as no sender should write them, with good records in between; seeded, so that a failure can be repeated."""
+"""Malformed landing files with good records in between. They are seeded, so failures can be reproduced."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ HOSTILE_TEXTS = [
     "Ünïcödé 🦀 \u202eright to left",
 ]
 
-# Not one is a record: each must be a failure, and none may touch its neighbours.
+# Invalid records. Each must fail without affecting its neighbours.
 UNDECODABLE: list[Callable[[random.Random], bytes]] = [
     lambda r: b'{"message_id": "cut", "sequence_id": "bad"',
     lambda r: b"[1, 2, 3]",
@@ -57,7 +57,7 @@ UNDECODABLE: list[Callable[[random.Random], bytes]] = [
 
 @dataclass
 class Record:
-    """A line of JSON that is a record, and what must become of it."""
+    """A JSON record with its expected verdict."""
 
     fields: dict[str, Any] | str
     outcome: str
@@ -65,7 +65,7 @@ class Record:
 
 @dataclass
 class Landing:
-    """What was landed, and what must be found afterwards."""
+    """The expected results for the landed files."""
 
     good: dict[str, str | None] = field(default_factory=dict)
     """Ids that must be released, each with the body it must have."""
@@ -79,7 +79,7 @@ class Landing:
 
 
 class Fuzzer:
-    """Lands files, and remembers what must become of them."""
+    """Lands files and records their expected results."""
 
     def __init__(self, folder: Path, seed: int) -> None:
         self.folder = folder
@@ -89,7 +89,7 @@ class Fuzzer:
         self.odd_count = 0
 
     def land(self, files: int) -> None:
-        """Lands so many files, a few of every kind."""
+        """Lands the given number of files, a few of every kind."""
         kinds = [
             self.plain,
             self.plain,
@@ -137,7 +137,7 @@ class Fuzzer:
         ]
 
     def odd_records(self) -> list[Record]:
-        """Every canonical field with every type of JSON, and more; what must become of it is known."""
+        """Every canonical field with every JSON type, and other edge cases, each with its expected verdict."""
 
         invalid, missing = "failure/invalid_key", "failure/missing_key"
         no_time, undecodable = "failure/no_arrival_time", "failure/undecodable"
@@ -164,7 +164,7 @@ class Fuzzer:
         # Python would write this number another way.
         exponent = json.dumps(self.odd_fields()).replace('"sequence_number": 1', '"sequence_number": 1e3')
         odd.append(Record(exponent, "pending/waiting_for_predecessor"))
-        # A key twice: the later one counts.
+        # If a key occurs twice, the later value wins.
         twice = json.dumps(self.odd_fields() | {"properties": {"a": 1}, "extra": {"kind": 1}})
         twice = twice.replace('"message_id"', '"message_id": "first", "message_id"').replace(
             '"a": 1', '"a": 1, "a": 2'
@@ -173,7 +173,7 @@ class Fuzzer:
         return odd
 
     def lines(self, good: int) -> list[tuple[bytes, str | None]]:
-        """Good records with bad ones between; each line with the id of the good record in it."""
+        """Good records mixed with bad ones. Each good line is paired with its id."""
         lines: list[tuple[bytes, str | None]] = []
         for record in self.good_records(good):
             while self.random.random() < 0.5:
@@ -187,7 +187,7 @@ class Fuzzer:
         return lines
 
     def plain(self) -> None:
-        """Uncompressed; ends of lines, byte order marks and blanks of all kinds."""
+        """An uncompressed file with random line endings, byte order marks and blank lines."""
         self.count += 1
         ending = self.random.choice([b"\n", b"\r\n", b"\n\n", b"\n \t \n"])
         start = self.random.choice([b"", b"\xef\xbb\xbf"])
@@ -195,7 +195,7 @@ class Fuzzer:
         self.write(f"plain-{self.count}.json", start + ending.join(line for line, _ in self.lines(12)) + end)
 
     def hostile_name(self) -> None:
-        """The text of a name is text."""
+        """A file whose name must be treated as plain text."""
         self.count += 1
         name = self.random.choice(
             [*HOSTILE_TEXTS, "new\nline", "*?[a]", "{a,b}", "#hash", "=", "x=y", "a:b", " "]
@@ -208,7 +208,7 @@ class Fuzzer:
         return lines, b"".join(line + b"\n" for line, _ in lines)
 
     def whole_gzip(self) -> None:
-        """In one or several members, which is one file all the same; none of it is bad."""
+        """A valid gzip file with one or several members."""
         self.count += 1
         content = self.compressed(12)[1]
         cut = self.random.randint(0, len(content))
@@ -216,7 +216,7 @@ class Fuzzer:
         self.write(f"whole-{self.count}.json.gz", b"".join(gzip.compress(part) for part in parts))
 
     def cut_gzip(self) -> None:
-        """Ends too early: what was whole until then is read, the file is named once."""
+        """A truncated gzip file. Its complete records are read, and one failure names the file."""
         self.count += 1
         before = len(self.landed.undecodable)
         lines, content = self.compressed(self.random.choice([5, 200]))
@@ -246,7 +246,7 @@ class Fuzzer:
         self.landed.unreadable.add(f"broken-{self.count}.json.gz")
 
     def keep(self, lines: list[tuple[bytes, str | None]], sure: int, most: int, before: int) -> None:
-        """Of these lines, expect only those whole within so many bytes."""
+        """Expects only the lines that end within `sure` bytes. Good lines within `most` bytes are optional."""
         del self.landed.undecodable[before:]
         end = 0
         for line, message_id in lines:
@@ -259,14 +259,14 @@ class Fuzzer:
                     self.landed.perhaps.add(message_id)
 
     def blank(self) -> None:
-        """Nothing in it, which is nothing wrong; a file of no bytes at all counts as not yet there."""
+        """Blank files, which are valid. A zero-byte file counts as not landed yet."""
         self.count += 1
         content = self.random.choice([b"", b"\n", b"   \n\t\n\r\n", b"\xef\xbb\xbf", b"\xef\xbb\xbf\n"])
         self.write(f"blank-{self.count}.json", content)
         self.write(f"blank-{self.count}.json.gz", self.random.choice([b"", gzip.compress(content)]))
 
     def odd(self, properties: int, body: int) -> None:
-        """One file of odd records, two of them huge. To be landed once: some of its sequences would come again."""
+        """One file of odd records, two of them huge. Land it only once, or some sequences would be duplicated."""
         self.count += 1
         records = [*self.odd_records(), *self.huge_records(properties, body)]
         lines: list[bytes] = []

@@ -1,4 +1,4 @@
-"""What the leases were in every version of their table, read without Spark: others are writing to it."""
+"""Every version of the lease table. It is read without Spark, because other processes are writing to it."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ Lease = dict[str, Any]
 Version = dict[str, Lease]
 
 
-class Turn(NamedTuple):
-    """A session that went from one lease to the next."""
+class LeaseChange(NamedTuple):
+    """A session's change from one lease to the next."""
 
     session: str
     before: Lease
@@ -22,7 +22,7 @@ class Turn(NamedTuple):
 
 
 def versions(folder: Path) -> list[Version]:
-    """The leases by sequence_id, one mapping for each version; a session twice in one version is an error."""
+    """The leases of each version, by sequence_id. A session must not occur twice in a version."""
     table = DeltaTable(folder)
     found = []
     for version in range(table.version() + 1):
@@ -34,8 +34,8 @@ def versions(folder: Path) -> list[Version]:
     return found
 
 
-def turns(history: list[Version]) -> list[Turn]:
-    """Every time a session was leased again; whatever else changes must be a renewal or a lease given back."""
+def lease_changes(history: list[Version]) -> list[LeaseChange]:
+    """Every change of a session to a new lease. Any other change must renew or return a lease."""
     found = []
     for before, after in pairwise(history):
         assert not before.keys() - after.keys()
@@ -46,18 +46,20 @@ def turns(history: list[Version]) -> list[Turn]:
                 continue
             if lease["token"] == old["token"]:
                 assert (lease["processor"], lease["leased_at"]) == (old["processor"], old["leased_at"])
-                # Renewed while it lived, or given back.
+                # The lease was renewed before it expired, or was returned.
                 assert old["renewed_at"] <= lease["renewed_at"] < old["expires_at"]
                 assert lease["renewed_at"] > old["renewed_at"] or lease["expires_at"] < old["expires_at"]
             else:
                 assert lease["token"] > old["token"]
-                assert lease["leased_at"] >= old["expires_at"], f"{session} was taken from who had it"
-                found.append(Turn(session, old, lease))
+                assert lease["leased_at"] >= old["expires_at"], (
+                    f"{session} was leased again before its lease expired"
+                )
+                found.append(LeaseChange(session, old, lease))
     return found
 
 
 def holder_at(history: list[Version], session: str, time: datetime) -> int | None:
-    """Token of the lease that the session was under, as the whole history tells."""
+    """The token of the session's lease at a time, according to the whole history."""
     newest = None
     for version in history:
         lease = version.get(session)

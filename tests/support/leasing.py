@@ -1,4 +1,4 @@
-"""Invented sessions and aged leases, for tests of processors."""
+"""Synthetic sessions and backdated leases, for tests of processors."""
 
 from __future__ import annotations
 
@@ -7,10 +7,11 @@ from typing import Any
 
 from tests.support.project import Project
 
-# Longer than any machine takes.
+# Longer than a test takes on any machine.
 HOUR = 3600
-# Instead of a project's tables: so many sessions of so many messages, each handed on once; and who has them.
-INVENTED = """
+# Substitutes for a project's tables: the leases, and `sessions` sessions of `messages` messages, each on its
+# first attempt.
+SYNTHETIC_TABLES = """
     create table {s}.resequencer__released using delta as
     select 'all' as ruleset, concat('s', session.id) as sequence_id, concat('s', session.id, '-', n.id) as message_id,
         n.id + 1 as sequence_number, n.id + 1 as release_position, 1L as batch_id,
@@ -29,8 +30,8 @@ INVENTED = """
 """
 
 
-def age(project: Project, session: str, interval: str) -> None:
-    """Lets a lease have been made that much earlier."""
+def backdate_lease(project: Project, session: str, interval: str) -> None:
+    """Moves all times of a session's lease back by the interval."""
     shifted = ", ".join(
         f"{at} = {at} - interval {interval}" for at in ("leased_at", "renewed_at", "expires_at")
     )

@@ -20,7 +20,7 @@ from dbt.parser.manifest import extended_mashumuro_decoder
 
 
 class Edit(NamedTuple):
-    """Other text in one place of a model or a macro. It must not change what the model refers to."""
+    """One text replacement in a model or macro. It must not change the model's dependencies."""
 
     path: str
     old: str
@@ -35,18 +35,18 @@ def load(file: Path) -> Manifest:
 
 
 def put_into_schema(manifest: Manifest, schema: str) -> None:
-    """Makes a manifest that was parsed for one schema that of another."""
+    """Points a parsed manifest to another schema."""
     before = manifest.nodes["model.resequencer.resequencer__ledger"].schema
     if before == schema:
         return
     graph = manifest.flat_graph
     for name, node in manifest.nodes.items():
-        of_graph = graph["nodes"][name]
-        node.schema = of_graph["schema"] = schema + node.schema.removeprefix(before)
+        graph_node = graph["nodes"][name]
+        node.schema = graph_node["schema"] = schema + node.schema.removeprefix(before)
         relation_name = getattr(node, "relation_name", None)
         if relation_name:
             relation_name = re.sub(rf"^(`?){before}\b", rf"\g<1>{schema}", relation_name)
-            node.relation_name = of_graph["relation_name"] = relation_name
+            node.relation_name = graph_node["relation_name"] = relation_name
     # The project keeps facts about the previous run's lake here.
     for name in [name for name in graph if name.startswith("_resequencer_")]:
         del graph[name]
@@ -54,7 +54,7 @@ def put_into_schema(manifest: Manifest, schema: str) -> None:
 
 @contextmanager
 def edited(manifest: Manifest, edits: list[Edit]) -> Iterator[None]:
-    """Within the block the manifest has the edits."""
+    """Applies the edits to the manifest within the block."""
     texts = [(node, "raw_code") for node in manifest.nodes.values()]
     texts += [(macro, "macro_sql") for macro in manifest.macros.values()]
     with ExitStack() as stack:

@@ -1,4 +1,4 @@
-"""Runs of the MessageBox's simulator as runs of the project, and its tables as what the simulator says."""
+"""Runs the project on the MessageBox simulator's input, and compares its tables with the simulator's state."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ STORED = (
     "resequencer__subscription_versions",
     "resequencer__messagebox",
 )
-# What tests look at, and all that comes before it: making every view is most of a first run.
+# The models that tests read, and their ancestors. Creating every view would take most of a first run.
 SEEN = tuple(
     f"+{model}"
     for model in (
@@ -39,7 +39,7 @@ def uid(kind: str, name: str) -> str:
 
 
 def instance_uid(name: str) -> str:
-    """`message/subscription` as hosts know it where messages are known by their ids; a host's own name as it is."""
+    """The uid of the instance `message/subscription`, if ids identify messages. A host's own name is unchanged."""
     message_id, _, subscription = name.partition("/")
     if not subscription:
         return name
@@ -88,21 +88,23 @@ def written(group: Iterable[Predicate]) -> dict[str, Any]:
     return match
 
 
-def united(cases: Sequence[Sequence[Run]], common: Collection[str] = (), first: int = 0) -> tuple[Run, ...]:
-    """Cases with the same clocks side by side, told apart by a property `case` or its number; `common` names are the same in all."""
+def merged_cases(
+    cases: Sequence[Sequence[Run]], common: Collection[str] = (), first: int = 0
+) -> tuple[Run, ...]:
+    """Merges cases with the same clocks. `case` or `case_number` separates them, and `common` names are shared."""
     return together(
         *([within(number, run, common) for run in runs] for number, runs in enumerate(cases, first))
     )
 
 
-def crowd(seed: int, count: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
-    """So many random cases for one lake, from this seed on."""
+def random_population(seed: int, count: int, clocks: Sequence[float] = CLOCKS) -> tuple[Run, ...]:
+    """`count` random cases for one lake, with consecutive seeds."""
     cases = [one_of_many(number, clocks) for number in range(seed, seed + count)]
-    return together(in_common(seed, clocks), united(cases, COMMON))
+    return together(in_common(seed, clocks), merged_cases(cases, COMMON))
 
 
-def is_of_case(number: int) -> tuple[Predicate, ...]:
-    """That a message is of a case: said by what a group can be looked up by, as its number decides."""
+def case_predicates(number: int) -> tuple[Predicate, ...]:
+    """Predicates that select one case's messages. The case's number decides which kind of group lookup they use."""
     name = f"c{number}"
     return (
         (Predicate("case", "eq", name),),
@@ -129,7 +131,7 @@ def within(number: int, run: Run, common: Collection[str]) -> Run:
                 name=f"{case}.{one.name}",
                 groups=None
                 if one.groups is None
-                else tuple((*is_of_case(number), *group) for group in one.groups),
+                else tuple((*case_predicates(number), *group) for group in one.groups),
             )
             for one in run.subscriptions
         ),
@@ -156,20 +158,20 @@ def within(number: int, run: Run, common: Collection[str]) -> Run:
 
 @dataclass
 class Box:
-    """A lake with subscriptions, given what the simulator is given."""
+    """A lake with subscriptions that gets the same input as the simulator."""
 
     project: Project
     correlate: dict[str, tuple[str, ...]] = field(default_factory=dict)
     number: int = 0
     in_a_file: bool = False
-    """Whether the subscriptions are rows of a file, as thousands should be."""
+    """Whether the subscriptions are read from a file, as is recommended for thousands of them."""
 
     def __post_init__(self) -> None:
         self.project.add_inputs("deliveries", "actions")
         self.project.variables["message_identity"] = "message_id"
 
     def run(self, run: Run, *arguments: str) -> None:
-        """Land what the run is given, and run."""
+        """Lands the run's input and runs the project."""
         self.land(run)
         self.again(run, *arguments)
 
@@ -179,7 +181,7 @@ class Box:
         self.project.run("--select", *selected, *arguments, as_of=moment(run.clock))
 
     def subscribe(self, run: Run) -> None:
-        """Make the run's subscriptions the project's."""
+        """Configures the project with the run's subscriptions."""
         definitions = [definition(one) for one in run.subscriptions]
         if not self.in_a_file:
             self.project.variables["subscriptions"] = definitions
@@ -192,7 +194,7 @@ class Box:
         self.project.variables["subscriptions"] = {"format": "json", "path": str(path)}
 
     def check_runs(self, runs: Sequence[Run], rebuilds: bool = True) -> None:
-        """After each run, and after a rebuild, the tables are what the simulator says."""
+        """Checks that the tables match the simulator after each run and after a rebuild."""
         for run, wanted in zip(runs, run_by_run(runs), strict=True):
             self.run(run)
             found = differences(self.seen(), expected(wanted))
@@ -213,7 +215,7 @@ class Box:
                 self.report(name, f"{self.number}.json", *reports)
 
     def report(self, kind: str, name: str, *records: dict[str, Any]) -> None:
-        """A file of deliveries or actions, whatever fields they have."""
+        """Lands a file of outcomes or actions with arbitrary fields."""
         self.project.report(kind, name, records)
 
     def _message(self, message: Message) -> dict[str, Any]:
@@ -251,7 +253,7 @@ class Box:
         return {name: value for name, value in record.items() if value is not None}
 
     def seen(self) -> dict[str, Any]:
-        """The tables, as `expected` has them."""
+        """The tables' contents, in the format of `expected`."""
         query = self.project.query
         names = {
             row["message_uid"]: row["message_id"]
@@ -311,7 +313,7 @@ class Box:
                 )
             ),
             "rejected": sorted(
-                told_of(row["reason"])
+                reported_reason(row["reason"])
                 for row in query(
                     "select reason from {s}.resequencer__messagebox where disposition = 'rejected'"
                 )
@@ -326,7 +328,7 @@ class Box:
 
 
 def expected(box: MessageBox) -> dict[str, Any]:
-    """What stands in the tables by the simulator."""
+    """The tables' contents according to the simulator."""
     open_failures = [one for one in box.failures.values() if one.status == "open"]
     undone = Counter(one.instance for one in box.references if one.where != "done")
     return {
@@ -359,18 +361,18 @@ def expected(box: MessageBox) -> dict[str, Any]:
             (instance_uid(name), one.state, undone[name]) for name, one in box.instances.items()
         ),
         "reports": sorted(instance_uid(f"{one.message_id}/routing-failure") for one in open_failures),
-        "rejected": sorted(told_of(reason) for reason, _ in box.rejected),
+        "rejected": sorted(reported_reason(reason) for reason, _ in box.rejected),
         "applied": sorted(box.applied),
     }
 
 
-def told_of(reason: str) -> str:
-    """A run does not look for messages that are done with: to it they are unknown."""
+def reported_reason(reason: str) -> str:
+    """A run does not look up settled messages, so it reports them as unknown."""
     return "unknown_message" if reason == "no_attempt" else reason
 
 
 def differences(found: dict[str, Any], wanted: dict[str, Any]) -> dict[str, Any]:
-    """What is only in one of them, by table."""
+    """The extra and missing rows, by table."""
     return {
         name: {
             "too much": sorted((Counter(found[name]) - Counter(rows)).elements(), key=str),

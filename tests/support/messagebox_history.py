@@ -16,12 +16,13 @@ BEGINNING = (
     sub("answers", {"t": "ans"}, kind="instance", correlate=("o",)),
     sub("in_order", {"t": "x"}, is_ordered=True),
 )
-# One is started, one is gone, and one is new: of its messages one had come before.
+# One subscription is started, one is removed and one is added. One earlier message matches the new
+# subscription.
 CHANGED = (
     *(replace(one, status="started") for one in BEGINNING if one.name != "log"),
     sub("late", {"t": "z"}),
 )
-# All of it lands before its time comes, so that how it is cut into runs decides nothing.
+# All records land on time, so the split into runs does not affect the result.
 HISTORY = (
     Run(10, BEGINNING, (
         m("m1", 1, t="x", n="1"), m("m2", 2, t="x", n="3"), m("m3", 3, t="h"), m("m4", 4, t="line", o="A"), m("m5", 5, t="ans", o="A"),
@@ -47,7 +48,7 @@ HISTORY = (
 )  # fmt: skip
 
 
-def land_what_is_no_message(box: Box) -> None:
+def land_invalid_records(box: Box) -> None:
     box.project.land(
         "0.json",
         ["not json", {"message_id": "without a time", "arrived_at": "never", "properties": {"t": "x"}}],

@@ -1,4 +1,4 @@
-"""One hostile value in one place of a record, among good records: what is decoded of those is what is decoded of them alone."""
+"""One hostile value in one field of a record must not change how the good records around it are decoded."""
 
 from __future__ import annotations
 
@@ -11,7 +11,8 @@ from tests.support.project import Project
 Place = tuple[str | int, ...]
 Decoded = dict[str, Any]
 
-# Expressions that take a field, go into an object, into a list of objects and far down; and paths into the same objects.
+# Expressions that read a field, an object, a list of objects and a deeply nested field, and paths into the
+# same objects.
 COLUMNS = {
     "message_id": "id",
     "sequence_id": "id",
@@ -31,8 +32,8 @@ FIELDS: dict[str, Any] = {
     "deep": {"er": {"n": 7}},
     "unmapped": {"a": 1},
 }
-OF_ITEMS = {"message_type", "sequence_total", "properties"}
-# Each place with the columns that are made of what stands there.
+ITEM_COLUMNS = {"message_type", "sequence_total", "properties"}
+# Each path, with the columns that are derived from its value.
 PLACES: dict[Place, set[str]] = {
     ("received",): {"arrived_at", "arrived_at_text"},
     ("flag",): {"is_last"},
@@ -40,10 +41,10 @@ PLACES: dict[Place, set[str]] = {
     ("meta", "x"): {"message_type"},
     ("meta", "y"): {"body"},
     ("meta", "n"): {"sequence_number", "sequence_total"},
-    ("items",): OF_ITEMS,
-    ("items", 0): OF_ITEMS,
-    ("items", 0, "x"): OF_ITEMS,
-    ("items", 0, "t"): OF_ITEMS,
+    ("items",): ITEM_COLUMNS,
+    ("items", 0): ITEM_COLUMNS,
+    ("items", 0, "x"): ITEM_COLUMNS,
+    ("items", 0, "t"): ITEM_COLUMNS,
     ("deep",): {"properties"},
     ("deep", "er"): {"properties"},
     ("deep", "er", "n"): {"properties"},
@@ -57,10 +58,10 @@ def nested(depth: int, of: str) -> str:
 
 TWINS = '{"x": "p", "X": "q", "n": 1, "N": "z", "t": 1, "er": {"n": 2}, "ER": {}}'
 DEEP = [nested(990, "lists"), nested(700, "objects"), nested(150, "objects"), nested(25, "objects")]
-# One of each kind: a first file for each of them in each place takes a while.
+# Only one value of each kind, because testing a first file for each value at each path is slow.
 KINDS = [None, "null", '"n/a"', "0.1", "9" * 40, "1e400", "true", "[]", "{}", '[1, "a", {"x": null}]', '{"a": 1, "a": 2}', TWINS, *DEEP]  # fmt: skip
 ALL = [*VALUES, TWINS, *DEEP]
-# Only these values may cost their record all its other fields.
+# Only these values may cause their whole record to be rejected.
 REJECTED_WHOLE = ["9" * 1500, nested(990, "lists")]
 
 
@@ -68,8 +69,8 @@ def good(id: str, **fields: Any) -> str:
     return json.dumps({"id": id, **FIELDS, **fields})
 
 
-def spoilt(id: str, place: Place, value: str | None) -> str:
-    """A good record with a value, as JSON, in one place; None: what is there is left out."""
+def corrupted(id: str, place: Place, value: str | None) -> str:
+    """A good record with the value at one path replaced by JSON text. None removes the value."""
     whole = json.loads(good(id))
     at = whole
     for name in place[:-1]:
@@ -82,7 +83,7 @@ def spoilt(id: str, place: Place, value: str | None) -> str:
 
 
 def decode(project: Project) -> dict[str, Decoded]:
-    """What has landed, as the decoder reads it, by the id in the record's text. No order is made of it, which would take longer."""
+    """The decoded records, by the id in their text. Ordering is skipped to save time."""
     project.run("--select", "resequencer__arrivals", "stg_resequencer__records")
     rows = project.query(
         "select undecodable, sequence_number, sequence_total, is_last, arrived_at, arrived_at_text, message_type, properties, body,"
@@ -93,7 +94,7 @@ def decode(project: Project) -> dict[str, Decoded]:
 
 
 def differing(found: Decoded, wanted: Decoded, place: Place, value: str | None) -> Decoded:
-    """What a record with a value in a place has in columns that are not made of it, where that is not as in a good one."""
+    """The columns that differ from a good record's, although they are not derived from the replaced value."""
     if value in REJECTED_WHOLE and (found["undecodable"] or "").startswith("the record"):
         return {}
     return {

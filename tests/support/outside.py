@@ -1,4 +1,4 @@
-"""Public data that is not part of the project. It lies in the folder `shared` beside the checkout."""
+"""Public data that is not part of the project. It is in the folder `shared` beside the checkout."""
 
 from pathlib import Path
 

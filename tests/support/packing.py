@@ -1,4 +1,4 @@
-"""Writers of the compressions and archives that the readers know."""
+"""Writers for the compression and archive formats that the readers support."""
 
 import gzip
 import io

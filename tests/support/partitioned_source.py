@@ -32,14 +32,14 @@ def insert(project: Project, *rows: str) -> None:
 
 
 def read(project: Project) -> Counter[str]:
-    """The messages that have a verdict, or wait."""
+    """The messages that are released or pending."""
     rows = project.query(
         "select message_id from {s}.resequencer__released union all select message_id from {s}.resequencer__pending"
     )
     return Counter(row["message_id"] for row in rows)
 
 
-def take_in(project: Project, *arguments: str) -> None:
+def ingest(project: Project, *arguments: str) -> None:
     """Copies the new rows into the arrivals. That decides which rows are read, so no ledger is needed."""
     project.run("--select", "resequencer__arrivals", "resequencer__missed_rows", *arguments, as_of=AFTER)
 
@@ -56,8 +56,8 @@ def missed(project: Project) -> dict[str, int]:
 
 
 def change_a_row(project: Project) -> None:
-    """Of three rows that a run has read the second becomes another."""
+    """Ingests three rows, and then updates the second."""
     create(project, arrivals_lookback=5)
     insert(project, row(0, 1), row(0, 2), row(0, 3))
-    take_in(project)
+    ingest(project)
     project.query("update {s}.events set sequence_number = 7 where message_id = '0-2'")

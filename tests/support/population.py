@@ -1,4 +1,4 @@
-"""Many small random sequences as one landing, and what the oracle says of each."""
+"""Lands many small random sequences together, and compares each with the oracle."""
 
 from __future__ import annotations
 
@@ -20,7 +20,6 @@ from tests.oracle.strategies import (
     LOWEST_BIGINT,
     advised_rulesets,
     ahead_of_time,
-    both_ways_rulesets,
     claimed_rulesets,
     crowded_rulesets,
     drops,
@@ -31,7 +30,8 @@ from tests.oracle.strategies import (
     last_flags,
     linked_restarting_rulesets,
     linked_rulesets,
-    more_crowded_rulesets,
+    mixed_order_rulesets,
+    more_overflow_rulesets,
     paired_rulesets,
     partial_rulesets,
     reopening_rulesets,
@@ -45,7 +45,7 @@ from tests.oracle.strategies import (
 )
 from tests.support.project import Project, compiling
 
-# One unit of time of the oracle is one millisecond here: the smallest duration a ruleset can name. Its zero is a tick of
+# The oracle's time unit is one millisecond here, the smallest duration in a ruleset. Time zero is a tick of
 # every heartbeat that is drawn.
 EPOCH = datetime(2026, 1, 1, tzinfo=UTC)
 
@@ -54,9 +54,9 @@ T = TypeVar("T")
 
 # Key types whose keys are whole numbers.
 WHOLE_NUMBERS: tuple[KeyType, ...] = ("sequence", "long", "integer")
-# Key types of which only the order is known.
+# Key types that are sorted but not contiguous.
 ORDERED: list[KeyType] = ["long", "long", "integer", "double", "decimal", "numeral", "string", "time"]
-# What the oracle's extreme keys are in each type: its lowest two and highest two values, or far out.
+# The oracle's extreme keys in each type: the two lowest and two highest values, or very distant ones.
 EXTREMES: dict[KeyType, list[str]] = {
     "integer": ["-2147483648", "-2147483647", "2147483646", "2147483647"],
     "double": ["-1.7976931348623157e308", "-1.7976931348623155E+308", "1.7976931348623155e308", "1.7976931348623157e308"],
@@ -71,20 +71,20 @@ EXTREMES: dict[KeyType, list[str]] = {
         "9999-12-31 23:59:59,999999998", "9999-12-31T23:59:59.9999999999+00:00",
     ],
 }  # fmt: skip
-# Of a key of two parts: how many second parts there are to a first one.
+# The number of values that the second part of a two-part key can take.
 SECOND_BELOW = 10
 KEYS_AT_EXTREMES = [LOWEST_BIGINT, LOWEST_BIGINT + 1, HIGHEST_BIGINT - 1, HIGHEST_BIGINT]
 
 
-# Of rulesets whose bake time is advised: what is advised before each run, and what it is then, by docs/advice.md: up at once,
-# down once it was a quarter lower three times in a row.
+# For `bake_time: auto`: the advice before each run, and the resulting bake time (docs/advice.md). The bake
+# time rises at once, and falls after the advice was a quarter lower three times in a row.
 ADVISED: list[int | None] = [None, 9, 2, 3, 2, None, 5]
 BAKE_TIMES_IN_FORCE = [5, 9, 9, 9, 2, 2, 5]
 
 
 @dataclass(frozen=True)
 class Sequence:
-    """One random sequence: its ruleset, and what lands of it in each run."""
+    """One random sequence: its ruleset, and the records that land in each run."""
 
     ruleset: Ruleset
     landings: tuple[tuple[Arrival | Claim, ...], ...]
@@ -92,7 +92,7 @@ class Sequence:
 
     @property
     def unit(self) -> int:
-        """Of the oracle's time in a unit of the strategies: bake times that change do so a moment after a clock."""
+        """Oracle time units per strategy time unit. A bake time changes just after a clock, which needs finer units."""
         return 1000 if self.ruleset.auto_bake_time else 1
 
     def runs(self, clocks: list[int]) -> list[Run]:
@@ -110,18 +110,18 @@ class Sequence:
 
     @property
     def scaled_ruleset(self) -> Ruleset:
-        """The ruleset in the oracle's time."""
+        """The ruleset in the oracle's time units."""
         durations = ("bake_time_us", "heartbeat_us", "time_to_live_us")
         given_durations = {name: getattr(self.ruleset, name) for name in durations}
         scaled = {name: time * self.unit for name, time in given_durations.items() if time is not None}
         return replace(self.ruleset, **scaled)
 
     def result(self, clocks: list[int]) -> Result:
-        """What the oracle says, run by run."""
+        """The oracle's result, run by run."""
         return simulate(self.scaled_ruleset, self.runs(clocks))
 
     def rebuilt(self, clocks: list[int]) -> Result:
-        """What it says of a full refresh at the last clock."""
+        """The oracle's result for a full refresh at the last clock."""
         return rebuild(self.scaled_ruleset, self.runs(clocks))
 
 
@@ -139,13 +139,14 @@ def plain_rulesets(draw: st.DrawFn) -> Ruleset:
 
 
 def streams_rulesets() -> st.SearchStrategy[Ruleset]:
-    """Starts that are waited for, counters that begin again at another number, arrival times that are not believed."""
-    streams = st.one_of(starting_rulesets(), starting_rulesets(), both_ways_rulesets(), gap_rulesets())
+    """Rulesets with `start_after`, `wrap_to` or `max_ahead`."""
+    streams = st.one_of(starting_rulesets(), starting_rulesets(), mixed_order_rulesets(), gap_rulesets())
     return st.one_of(streams, streams, ahead_of_time(streams), ahead_of_time(value_rulesets()))
 
 
-# What is drawn together, in one build. The ledger compiles only modes that are asked for, and many at once are slow to
-# plan; each group has what it needs to meet its modes, and `every` all that may meet.
+# The rulesets that are drawn together for one build. The ledger compiles only the modes in use, and many at
+# once are slow to plan. Each group has enough to exercise its modes, and `every` has all that can be
+# combined.
 MODES: dict[str, st.SearchStrategy[Ruleset]] = {
     "plain": plain_rulesets(),
     "sessions": session_rulesets(),
@@ -158,7 +159,7 @@ MODES: dict[str, st.SearchStrategy[Ruleset]] = {
     ),
     "queues": st.builds(replace, st.one_of(fifo_rulesets(), ticking(fifo_rulesets())), unique_ids_us=st.sampled_from([1, 4, 8, 1_000])),
     "room": st.one_of(crowded_rulesets(), ticking(crowded_rulesets())),
-    "more_room": st.one_of(more_crowded_rulesets(), more_crowded_rulesets(), ticking(more_crowded_rulesets())),
+    "more_room": st.one_of(more_overflow_rulesets(), more_overflow_rulesets(), ticking(more_overflow_rulesets())),
     "epochs": reopening_rulesets(),
     "restarts": restarting_rulesets(),
     "linked": st.one_of(linked_rulesets(), linked_rulesets(), ticking(linked_rulesets())),
@@ -180,14 +181,14 @@ MODES: dict[str, st.SearchStrategy[Ruleset]] = {
 
 @st.composite
 def sequences(draw: st.DrawFn, mode: str, rulesets: list[Ruleset], run_count: int) -> Sequence:
-    """Gaps, repeats, ties, extremes of bigint, late landing."""
+    """A sequence with gaps, duplicates, ties, extremes of bigint and late landings."""
     ruleset = draw(st.sampled_from(rulesets))
     with_last = draw(last_flags(ruleset))
     fewest = 1 if mode == "plain" else draw(st.sampled_from([2, 5, 5]))
     messages = draw(st.lists(landings(ruleset, with_last), min_size=fewest, max_size=14))
     landed: list[list[Arrival | Claim]] = [[] for _ in range(run_count)]
     for message in messages:
-        # No total at all is a failure before anything is ordered; one that leads beyond 64 bits announces nothing.
+        # An invalid total fails before ordering. A total that leads beyond 64 bits declares nothing.
         total = message.sequence_total if isinstance(message, Arrival) else None
         if total is not None and not 1 <= total <= highest_total(ruleset):
             continue
@@ -201,7 +202,7 @@ def sequences(draw: st.DrawFn, mode: str, rulesets: list[Ruleset], run_count: in
 
 
 def has_numbers(ruleset: Ruleset) -> bool:
-    """Whether actions can name what its messages are ordered by."""
+    """Whether actions can refer to its messages by number."""
     return ruleset.key_type in WHOLE_NUMBERS and (ruleset.key_parts == 1 or is_numbered(ruleset))
 
 
@@ -213,16 +214,16 @@ def highest_total(ruleset: Ruleset) -> int:
 
 
 def draw_sequences(mode: str, count: int, run_count: int, number: int) -> list[Sequence]:
-    """Let hypothesis draw so many sequences, some five to a ruleset; the same number draws the same ones."""
-    rulesets = drawn_afresh(MODES[mode], count // 5, number)
-    return drawn_afresh(sequences(mode, rulesets, run_count), count, number)
+    """Draws `count` sequences with Hypothesis, about five per ruleset. `number` is the seed."""
+    rulesets = draw_independently(MODES[mode], count // 5, number)
+    return draw_independently(sequences(mode, rulesets, run_count), count, number)
 
 
-def drawn_afresh(strategy: st.SearchStrategy[T], count: int, number: int) -> list[T]:
-    """So many examples, each drawn afresh: of many in one go, most would be variations of those before.
+def draw_independently(strategy: st.SearchStrategy[T], count: int, number: int) -> list[T]:
+    """Draws `count` independent examples. In a single Hypothesis run, most would be variations of earlier ones.
 
-    The first example is always the smallest there is, so the second is taken; it differs from the first in the first
-    choice that is made, which is one that does not matter.
+    A run's first example is always the smallest, so the second is used. It differs from the first in its
+    first choice, which is a dummy value.
     """
     examples: list[T] = []
 
@@ -245,19 +246,19 @@ def drawn_afresh(strategy: st.SearchStrategy[T], count: int, number: int) -> lis
 
 
 def key_text(key_type: KeyType, key: int) -> str | int:
-    """A key of the oracle as one of the type, in the same order."""
+    """Converts an oracle key to the key type, preserving the order."""
     if key_type in ("sequence", "long", "arrival"):
         return key
     if key in KEYS_AT_EXTREMES:
         return EXTREMES[key_type][KEYS_AT_EXTREMES.index(key)]
     match key_type:
         case "double":
-            # Zero once with a sign and once without: they are one key.
+            # Signed and unsigned zero are the same key.
             return "-0.0" if key == 0 else f"{key / 10}"
         case "decimal":
             return f"{Decimal(key).scaleb(-18):f}"
         case "numeral":
-            # Written in as many ways as there are.
+            # Uses every notation.
             return [f"{key}", f"{key}.00", f" {'-' if key < 0 else '+'}000{abs(key)}", f"{key}000e-3"][
                 key % 4
             ]
@@ -273,7 +274,7 @@ def key_text(key_type: KeyType, key: int) -> str | int:
 
 
 def key_columns(ruleset: Ruleset, key: str | int | None) -> dict[str, Any]:
-    """The text or number of a key as a message has it: in the column for it, or as two properties."""
+    """The fields that carry a key in a message: the key column, or two properties."""
     if ruleset.key_parts == 1:
         return {"sequence_number": key}
     if key is None:
@@ -283,12 +284,12 @@ def key_columns(ruleset: Ruleset, key: str | int | None) -> dict[str, Any]:
 
 
 def is_numbered(ruleset: Ruleset) -> bool:
-    """Whether its keys are numbers that follow each other."""
+    """Whether its keys are contiguous numbers."""
     return ruleset.key_type == "sequence" and ruleset.session_timeout_us is None
 
 
 def published_number(ruleset: Ruleset, key: int | None) -> int | None:
-    """What the tables say where the oracle has a key: a time is its microseconds, and other values have no number."""
+    """The tables' number for an oracle key. A time becomes microseconds, and other non-integer keys have no number."""
     key_type = ruleset.key_type
     if ruleset.key_parts == 2 and not is_numbered(ruleset):
         return None
@@ -302,7 +303,7 @@ def published_number(ruleset: Ruleset, key: int | None) -> int | None:
 
 
 def ruleset_name(ruleset: Ruleset) -> str:
-    """Its key type, and what is not the default; the end of a long one as a number."""
+    """A name made of the key type and the non-default settings. A checksum replaces the end of a long name."""
     parts = [ruleset.key_type] + [
         f"{field.name}_{value}"
         for field in fields(ruleset)[1:]
@@ -313,7 +314,7 @@ def ruleset_name(ruleset: Ruleset) -> str:
 
 
 def ruleset_names(ruleset: Ruleset) -> list[str]:
-    """The rulesets that messages of a sequence may come by: with claims, and with one bake time, two ordered together."""
+    """The rulesets that a sequence's messages use. With claims, or a bake time of 8, two share an order group."""
     name = ruleset_name(ruleset)
     return (
         [f"{name}_a", f"{name}_b"]
@@ -323,7 +324,7 @@ def ruleset_names(ruleset: Ruleset) -> list[str]:
 
 
 def settings_of(ruleset: Ruleset) -> dict[str, Any]:
-    """A ruleset in the project's words."""
+    """Converts a ruleset to the project's settings."""
     durations = {
         "bake_time": ruleset.bake_time_us,
         "session_timeout": ruleset.session_timeout_us,
@@ -388,12 +389,12 @@ def as_duration(time: int | None) -> str | None:
 
 
 def is_grouped_by_template(ruleset: Ruleset) -> bool:
-    """Whether properties and not the sequence's id say what belongs together: some of every mode."""
+    """Whether properties identify the sequence instead of its id. This is true for some rulesets of every mode."""
     return 2 in (ruleset.bake_time_us, ruleset.session_timeout_us)
 
 
 def group_columns(ruleset: Ruleset, number: int) -> dict[str, Any]:
-    """What says of a message which sequence it belongs to."""
+    """The fields that assign a message to its sequence."""
     if is_grouped_by_template(ruleset):
         return {
             "sequence_id": "any",
@@ -403,7 +404,7 @@ def group_columns(ruleset: Ruleset, number: int) -> dict[str, Any]:
 
 
 def rulesets(population: list[Sequence]) -> list[dict[str, Any]]:
-    """The rulesets of all sequences; a message says by a property which one it is for."""
+    """The rulesets of all sequences. A message selects its ruleset with a property."""
     entries: dict[str, dict[str, Any]] = {}
     for ruleset in {sequence.ruleset for sequence in population}:
         group = ruleset_name(ruleset)
@@ -422,7 +423,7 @@ def rulesets(population: list[Sequence]) -> list[dict[str, Any]]:
 
 
 def advise(project: Project, population: list[Sequence], run: int) -> None:
-    """Say what is advised before a run, as a run with advice would have left it; before the first nothing is."""
+    """Writes the advice table as the previous run would have. The first run has no advice."""
     if run == 0 or not any(sequence.ruleset.auto_bake_time for sequence in population):
         return
     advised_ms = ADVISED[run]
@@ -442,7 +443,7 @@ def moment(time: float | None) -> str | None:
 
 
 def land(project: Project, population: list[Sequence], run: int) -> None:
-    """Land what arrives of every sequence in one run. message_type tells the arrivals of a sequence apart."""
+    """Lands one run's arrivals for every sequence. message_type identifies each arrival within its sequence."""
     records: list[dict[str, Any] | str] = []
     for number, sequence in enumerate(population):
         before = sum(len(landed) for landed in sequence.landings[:run])
@@ -454,7 +455,7 @@ def land(project: Project, population: list[Sequence], run: int) -> None:
 
 
 def land_drops(project: Project, population: list[Sequence], run: int) -> None:
-    """Let operators ask in one run for what they throw away."""
+    """Lands one run's `drop` actions."""
     if "actions" not in project.variables:
         project.add_inputs("actions")
     actions = [
@@ -474,7 +475,7 @@ def land_drops(project: Project, population: list[Sequence], run: int) -> None:
 
 
 def record(ruleset: Ruleset, arrival: Arrival | Claim, place: int, number: int) -> dict[str, Any]:
-    """An arrival as it lands; `place` is its place in the sequence, `number` that of the sequence."""
+    """The landing record of an arrival. `place` is its index in the sequence, and `number` identifies the sequence."""
     names = ruleset_names(ruleset)
     properties = {
         "ruleset": names[place % len(names)] if isinstance(arrival, Arrival) else ruleset_name(ruleset)
@@ -482,12 +483,12 @@ def record(ruleset: Ruleset, arrival: Arrival | Claim, place: int, number: int) 
     if arrival.identity is not None:
         properties["mid"] = arrival.identity
     key = None if arrival.key is None else key_text(ruleset.key_type, arrival.key)
-    # Of text every value is a key, but for none; two parts that are none are none, too.
+    # Any text is a valid string key, so the key is omitted instead. An invalid two-part key is omitted too.
     no_key = None if ruleset.key_type == "string" or ruleset.key_parts == 2 else "none"
     # Ids are unique in an order group, which several sequences share.
-    of_sequence = f" of {number}" if ruleset.unique_ids_us is not None else ""
+    id_suffix = f" of {number}" if ruleset.unique_ids_us is not None else ""
     columns: dict[str, Any] = {
-        "message_id": arrival.message_id + of_sequence,
+        "message_id": arrival.message_id + id_suffix,
         "arrived_at": moment(arrival.arrived_at_us),
         "message_type": str(place),
     }
@@ -506,7 +507,7 @@ def record(ruleset: Ruleset, arrival: Arrival | Claim, place: int, number: int) 
 
 
 def expected(snapshot: Snapshot, ruleset: Ruleset, unit: int = 1) -> Facts:
-    """What the tables should say of one sequence after one run."""
+    """The expected table contents for one sequence after one run."""
 
     def at(time: int | None) -> str | None:
         return None if time is None else moment(time / unit)
@@ -527,7 +528,7 @@ def expected(snapshot: Snapshot, ruleset: Ruleset, unit: int = 1) -> Facts:
         for epoch, of in by_epoch
         for r in of.missing_ranges
     )
-    # Nothing is told of an epoch in which nothing with a key has come, before which another began (restart).
+    # The tables omit an epoch that received no valid key before a restart began another.
     facts["closed"] = [
         (n, at(of.closed_at_us))
         for n, of in by_epoch
@@ -539,7 +540,7 @@ def expected(snapshot: Snapshot, ruleset: Ruleset, unit: int = 1) -> Facts:
     ):
         is_claimed_time = ruleset.key_type == "time" and ruleset.time_to_live_us is not None
         facts["line"] = (
-            as_bigint(snapshot.next_expected),  # no number of 64 bits can come next
+            as_bigint(snapshot.next_expected),  # None if it does not fit in 64 bits
             published_number(ruleset, snapshot.highest_released),
             None if is_claimed_time else published_number(ruleset, snapshot.highest_received),
             published_number(ruleset, snapshot.last_number),
@@ -551,7 +552,7 @@ def expected(snapshot: Snapshot, ruleset: Ruleset, unit: int = 1) -> Facts:
 
 
 def is_counted(ruleset: Ruleset) -> bool:
-    """Whether how many numbers are missing can be told from the messages alone."""
+    """Whether the missing count can be derived from the messages alone."""
     modes = (
         ruleset.hold,
         ruleset.wrap_at,
@@ -567,9 +568,9 @@ def is_counted(ruleset: Ruleset) -> bool:
 
 
 def missing_count(snapshot: Snapshot, ruleset: Ruleset) -> int:
-    """From the first number to the last, or as far as it has come, those of which no message has come.
+    """Counts the missing numbers from the start to the last number or, if that is unknown, to the highest received.
 
-    What left before the last number was known may be above it.
+    A message that was released before the last number was known may be above it.
     """
     start = ruleset.start
     assert start != "auto"
@@ -584,14 +585,14 @@ def missing_count(snapshot: Snapshot, ruleset: Ruleset) -> int:
         for verdict, number in zip(snapshot.verdicts, snapshot.numbers, strict=True)
         if verdict.outcome != "failure"
         and verdict.reason not in ("before_start", "after_last", "after_clock", "too_far_ahead")
-        # Of what is dropped, what repeated it before is no sign that its number has come.
+        # A duplicate does not show that its number is present, because the first copy may have been dropped.
         and verdict.reason not in ("duplicate", "conflicting_duplicate", "replaced")
     }
     return max((highest - start) // ruleset.step + 1 - len(counted), 0)
 
 
 def expected_message(verdict: Verdict, number: int | None, epoch: int | None, unit: int) -> tuple[Any, ...]:
-    """Of a message that waits for a tick of the heartbeat the documentation does not say which reason it has."""
+    """The documentation does not specify the reason of a message that waits for a heartbeat, so any is accepted."""
     waits_for_tick = verdict.outcome == "pending" and verdict.reason is None
     return (
         verdict.outcome, ANY if waits_for_tick else verdict.reason, None if verdict.event_time_us is None else moment(verdict.event_time_us / unit),
@@ -605,7 +606,7 @@ def as_bigint(number: int | None) -> int | None:
 
 
 def found(project: Project, count: int) -> list[Facts]:
-    """What the tables do say of every sequence."""
+    """The actual table contents for every sequence."""
     facts: list[Facts] = [{"missing": [], "closed": [], "stand-ins": []} for _ in range(count)]
 
     def of(row: Any) -> Facts:
@@ -660,7 +661,7 @@ def found(project: Project, count: int) -> list[Facts]:
 
 
 def miscounted(project: Project) -> list[str]:
-    """Sequences of which the views count anything but what the outlets hold."""
+    """The sequences whose counts in the views differ from the outlets."""
     wrong = project.query(
         """
         with outlets as (
@@ -724,7 +725,7 @@ def miscounted(project: Project) -> list[str]:
 def disagreements(
     project: Project, population: list[Sequence], clocks: list[int], run: int | None = None
 ) -> list[str]:
-    """Where tables and oracle differ after a run, or after a full refresh; the shortest sequences first, told in full."""
+    """Describes each sequence whose tables differ from the oracle after a run or a full refresh, shortest first."""
     texts: list[tuple[int, str]] = []
     for sequence, facts in zip(population, found(project, len(population)), strict=True):
         snapshot = sequence.rebuilt(clocks).final if run is None else sequence.result(clocks).snapshots[run]
@@ -736,15 +737,15 @@ def disagreements(
             if wanted[key] != facts.get(key)
         ]
         if wrong:
-            told = [f"  run {n} (clock {clocks[n]}): {arrivals}" for n, arrivals in enumerate(landed)]
-            texts.append((sum(map(len, landed)), "\n".join([str(sequence.ruleset), *told, *wrong])))
+            history = [f"  run {n} (clock {clocks[n]}): {arrivals}" for n, arrivals in enumerate(landed)]
+            texts.append((sum(map(len, landed)), "\n".join([str(sequence.ruleset), *history, *wrong])))
     return [text for _, text in sorted(texts)]
 
 
 def run_by_run(
     project: Project, population: list[Sequence], clocks: list[int], compiles_last: bool = False
 ) -> Iterator[int]:
-    """Land what arrives for each run, and run; the number of the run."""
+    """Lands each run's input, runs the project, and yields the run's index."""
     for run, clock in enumerate(clocks):
         land(project, population, run)
         advise(project, population, run)

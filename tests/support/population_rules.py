@@ -1,11 +1,11 @@
-"""The rules that a random population must meet, by the oracle's account. Otherwise its comparison would prove little."""
+"""The rules that a random population must exercise in the oracle. Otherwise the comparison would prove little."""
 
 from __future__ import annotations
 
 from tests.support.population import Sequence, is_grouped_by_template
 
 ORDER = {"released", "late", "duplicate", "after_clock"}
-MEETS = {
+REQUIRED_RULES = {
     "plain": ORDER | {"conflicting_duplicate", "after_last", "last_conflict", "waiting_for_predecessor", "baking"},
     "sessions": {"released", "duplicate", "after_clock", "session_open"},
     "heartbeat": ORDER | {"due at the next tick", "session_open", "waiting_for_predecessor", "baking"},
@@ -57,7 +57,7 @@ def unmet_rules(mode: str, population: list[Sequence], clocks: list[int]) -> set
                 for verdict in snapshot.verdicts
                 if verdict.reason or verdict.outcome != "pending"
             }
-            # A number that is expected from the start on bakes only while it waits for its tick.
+            # With a fixed start, the reason is `baking` only while a message waits for its tick.
             if (
                 ruleset.key_type == "sequence"
                 and ruleset.start != "auto"
@@ -78,4 +78,4 @@ def unmet_rules(mode: str, population: list[Sequence], clocks: list[int]) -> set
                 met |= {"left as a whole"} if ruleset.hold is not None else set()
                 met |= {"counted down"} if ruleset.order == "descending" else set()
                 met |= {"wrapped"} if ruleset.wrap_at is not None and released >= ruleset.wrap_at else set()
-    return MEETS[mode] - met
+    return REQUIRED_RULES[mode] - met

@@ -1,4 +1,4 @@
-"""The project as dbt processes of their own: to be killed, interrupted, raced, or run over a server."""
+"""Runs the project in separate dbt processes, which tests can kill, interrupt, race or connect to a server."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.project import ROOT, Project
 from tests.support.reporting import count_runs
 
 WAIT_SECONDS = 600
-# A process has one kind of Spark session, and that of the tests is another.
+# This runs in a subprocess, because a process can have only one kind of Spark session.
 READ_TABLES = """
 import json, sys
 from pyspark.sql import SparkSession
@@ -33,12 +33,13 @@ print(json.dumps(table_contents(spark.sql, sys.argv[2])))
 
 @dataclass
 class ProcessProject:
-    """A schema with a landing place; the lake, or the server, is what `environment` names."""
+    """A schema with a landing. `environment` selects the lake or the server."""
 
     schema: str
     landing: Path
     environment: Mapping[str, str] = field(default_factory=dict)
-    # False: dbt parses for itself, and has the memory, partitions and Java options of profiles.yml.
+    # If false, dbt parses the project itself, and uses the memory, partitions and Java options of
+    # profiles.yml.
     is_tuned: bool = True
 
     @classmethod
@@ -77,7 +78,7 @@ class ProcessProject:
         )
 
     def start(self, *arguments: str, name: str = "run", **variables: Any) -> subprocess.Popen[str]:
-        """Begins a `dbt run`, with target and log folders of this name and a process group of its own."""
+        """Starts `dbt run` in its own process group. `name` selects the target and log folders."""
         count_runs()
         dbt = ["dbt.cli.main"]
         if self.is_tuned:
@@ -86,7 +87,7 @@ class ProcessProject:
         return self._start([*dbt, "--no-use-colors", "run"], *self._arguments(name, variables), *arguments)
 
     def follow(self, every: str, *arguments: str, **variables: Any) -> subprocess.Popen[str]:
-        """Begins a run that stays, with target and log folders and a process group of its own."""
+        """Starts continuous mode with its own target folder, log folder and process group."""
         return self._start(
             ["resequencer.follow", "--every", every, "--"], *self._arguments("follow", variables), *arguments
         )
@@ -102,7 +103,7 @@ class ProcessProject:
     def _start(self, command: list[str], *arguments: str) -> subprocess.Popen[str]:
         return subprocess.Popen(
             [sys.executable, "-m", *command, *arguments], cwd=ROOT, env=self._environment(), text=True,
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True, preexec_fn=heed_interrupts,
+            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True, preexec_fn=restore_sigint,
         )  # fmt: skip
 
     def run(self, *arguments: str, **variables: Any) -> None:
@@ -110,10 +111,10 @@ class ProcessProject:
         process = self.start(*arguments, **variables)
         output = process.communicate(timeout=1800)[0]
         assert process.returncode == 0, output
-        assert "Failed to set spark." not in output, "warnings of Spark Connect stand between dbt's lines"
+        assert "Failed to set spark." not in output, "dbt's output contains Spark Connect warnings"
 
     def warehouse(self) -> Path:
-        """Where the schema's tables of an embedded lake are."""
+        """The folder of the schema's tables in an embedded lake."""
         return Path(self.environment["RESEQUENCER_HOME"]) / "warehouse" / f"{self.schema}.db"
 
     def continue_in(self, project: Project) -> Path:
@@ -155,13 +156,13 @@ def tables_of(project: Project) -> Path:
     return Path(os.environ["RESEQUENCER_HOME"]) / "warehouse" / f"{project.schema}.db"
 
 
-def heed_interrupts() -> None:
-    """Makes a process heed SIGINT also where the tests run in the background, and so without it."""
+def restore_sigint() -> None:
+    """Restores the handling of SIGINT, which is ignored if the tests run in the background."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)
 
 
 def wait_for(process: subprocess.Popen[str], text: str) -> str:
-    """Reads what a process prints up to a line with this text; the last line read. It kills a process that never says it."""
+    """Reads output up to a line with this text, and returns the last line read. Kills the process on timeout."""
     assert process.stdout is not None
     last = ""
     limit = Timer(WAIT_SECONDS, os.killpg, (process.pid, signal.SIGKILL))
@@ -177,7 +178,7 @@ def wait_for(process: subprocess.Popen[str], text: str) -> str:
 
 
 def kill_while_writing(process: subprocess.Popen[str], text: str, table: Path) -> set[Path]:
-    """Kills a run, with its Java, once it has said the text and then begun a file of the table. Returns its files there."""
+    """Kills a run and its JVM once it has logged the text and started a file in the table. Returns the new files."""
     files = set(table.glob("*/*/*.parquet"))
     assert text in wait_for(process, text)
     while process.poll() is None and set(table.glob("*/*/*.parquet")) == files:
@@ -189,13 +190,13 @@ def kill_while_writing(process: subprocess.Popen[str], text: str, table: Path) -
 
 
 def left_running(group: int) -> list[str]:
-    """Processes of a group that have not ended after some seconds of grace."""
+    """The processes of a group that still run after a grace period of some seconds."""
     for _ in range(40):
         listed = subprocess.run(
             ["ps", "-A", "-o", "pgid=,stat=,args="], capture_output=True, text=True, check=True
         )
         rows = [line.split(maxsplit=2) for line in listed.stdout.splitlines()]
-        # A zombie has ended; that nobody has asked how is no matter of ours.
+        # A zombie has ended, even though its exit status has not been collected.
         left = [row[2] for row in rows if row[0] == str(group) and not row[1].startswith("Z")]
         if not left:
             break

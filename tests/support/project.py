@@ -25,20 +25,20 @@ from dbt.contracts.graph.nodes import SqlNode
 from dbt_common.exceptions import CompilationError
 from pyspark.errors import PySparkRuntimeError
 from pyspark.sql import Row, SparkSession
+from tests.support.dbt_caches import without_debug_events
 from tests.support.manifests import Edit, edited, load, put_into_schema
-from tests.support.remembering import without_debug_events
 from tests.support.reporting import count_runs
-from tests.support.shapes import Shapes, of_the_graph
+from tests.support.shapes import Shapes, graph_settings
 from tests.support.small_tables import tune_for_small_tables
 
 from resequencer.cli.follow import forget_compiled
 
 ROOT = Path(__file__).resolve().parents[2]
-# What parsing the project gave, by what it asked for; all projects of a process share it.
+# The parsed manifests, by the shape of their settings. All projects in a process share them.
 _parsed: dict[Path, Manifest] = {}
-# The variable that names where pytest's workers leave it for one another.
+# This environment variable names the folder where pytest's workers share manifests.
 PARSED_FOLDER = "RESEQUENCER_TEST_PARSED"
-# Views that only tests about them look at: making them is most of a short run.
+# Only their own tests read these views. Creating them would take most of a short run.
 LEFT_OUT = ("path:models/flow", "path:models/delivery", "resequencer__session_history")
 ABOUT_SEQUENCES = (
     "path:models/sequences", "path:models/processors", "resequencer__handover", "resequencer__acknowledgeable", "resequencer__ruleset_status",
@@ -49,10 +49,10 @@ INLINE_QUERY = "sql_operation.resequencer.inline_query"
 
 @dataclass
 class Project:
-    """One lake's schema with a landing place of its own.
+    """One lake's schema with its own landing.
 
-    Every call of `run` is a whole `dbt run` in this process; the Spark session, which takes longest to
-    start, is shared by all tests of a pytest worker.
+    Every call of `run` is a whole `dbt run` in this process. The Spark session takes longest to start, so all
+    tests of a pytest worker share it.
     """
 
     schema: str
@@ -61,8 +61,8 @@ class Project:
     format: str = "json"
     root: Path = ROOT
     profiles: Path = ROOT
-    stands: bool = False  # no file of `root` changes between two calls
-    leaves_out: list[str] = field(default_factory=lambda: list(LEFT_OUT))
+    has_fixed_files: bool = False  # no file of `root` changes between two calls
+    excluded: list[str] = field(default_factory=lambda: list(LEFT_OUT))
     edits: list[Edit] = field(default_factory=list)
     parsed_with: dict[str, Any] = field(default_factory=dict, repr=False)
     manifest: Manifest | None = field(default=None, repr=False)
@@ -72,12 +72,12 @@ class Project:
 
     @classmethod
     def in_folder(cls, folder: Path, **fields: Any) -> Project:
-        """A project with a new schema, and with its landing place in the folder."""
+        """A project with a new schema, whose landing is in the folder."""
         (folder / "landing").mkdir(parents=True)
         return cls(f"test_{uuid4().hex[:12]}", folder / "landing", **fields)
 
     def add_inputs(self, *kinds: str) -> None:
-        """Gives it a folder for `deliveries`, or one for `actions`, or both."""
+        """Adds an input folder for `deliveries`, for `actions`, or for each."""
         for kind in kinds:
             folder = self.landing.with_name(f"{self.landing.name}_{kind}")
             folder.mkdir()
@@ -88,11 +88,11 @@ class Project:
         replace(self, landing=Path(self.variables[kind]["path"])).land(name, records)
 
     def land(self, name: str, records: Sequence[dict[str, Any] | str]) -> Path:
-        """Put one file of records (JSON objects, or lines as they are) into the landing place."""
+        """Lands one file of records, which are JSON objects or raw lines."""
         lines = [record if isinstance(record, str) else json.dumps(record) for record in records]
         text = "".join(f"{line}\n" for line in lines)
         path = self.landing / name
-        # A file appears whole: Spark passes over names with a leading underscore.
+        # The file appears atomically, because Spark ignores names with a leading underscore.
         hidden = self.landing / f"_{name}"
         if name.endswith(".gz"):
             hidden.write_bytes(gzip.compress(text.encode()))
@@ -102,10 +102,10 @@ class Project:
         return path
 
     def invoke(self, command: str, *arguments: str, **variables: Any) -> dbtRunnerResult:
-        """Call dbt; keyword arguments are settings without their prefix."""
+        """Calls dbt. Keyword arguments are settings without their prefix."""
         settings = self._settings(variables)
         os.environ["RESEQUENCER_SCHEMA"] = self.schema
-        if self.root != ROOT and not self.stands:  # its files may have changed
+        if self.root != ROOT and not self.has_fixed_files:  # its files may have changed
             return self._dbt(None, command, settings, *arguments)
         if not self._is_parsed_with(settings):
             file = self._manifest_file(settings)
@@ -113,12 +113,12 @@ class Project:
                 return parsed
             if file not in _parsed:
                 _parsed[file] = load(file)
-                # It stays, so Python need not look through it for garbage again.
+                # The manifest is never freed, so the garbage collector need not scan it again.
                 gc.collect()
                 gc.freeze()
             self.manifest, self.parsed_with = _parsed[file], without_clock(settings)
         assert self.manifest is not None
-        self.manifest.nodes.pop(INLINE_QUERY, None)  # dbt leaves it there, and then takes no second one
+        self.manifest.nodes.pop(INLINE_QUERY, None)  # dbt keeps it, and would reject a second one
         put_into_schema(self.manifest, self.schema)
         with edited(self.manifest, self.edits):
             return self._dbt(self.manifest, command, settings, *arguments)
@@ -133,14 +133,14 @@ class Project:
         return file
 
     def start_spark(self) -> None:
-        """Starts this process's Spark as dbt starts it, unless it runs."""
+        """Starts this process's Spark through dbt, unless it is already running."""
         try:
             SparkSession.active()
         except PySparkRuntimeError:
             assert Project(self.schema, self.landing).invoke("run-operation", "start_run").success
 
     def _manifest_file(self, settings: dict[str, Any]) -> Path:
-        shape = of_the_graph(settings)
+        shape = graph_settings(settings)
         if shape:
             if Project._shapes is None:
                 default = Project(self.schema, self.landing)
@@ -166,7 +166,7 @@ class Project:
         return {"landing": landing, **self.variables, **variables}
 
     def _is_parsed_with(self, settings: dict[str, Any]) -> bool:
-        """dbt parses again whenever a variable differs, though nothing that is parsed asks for the clock."""
+        """Ignores the clock, which parsing never reads. dbt itself would parse again whenever a variable differs."""
         return self.manifest is not None and without_clock(settings) == self.parsed_with
 
     def _dbt(
@@ -185,8 +185,8 @@ class Project:
         return result
 
     @contextmanager
-    def heard(self) -> Iterator[list[str]]:
-        """What dbt and the project say in the meantime, a text each."""
+    def captured_logs(self) -> Iterator[list[str]]:
+        """Collects the messages that dbt and the project log within the block."""
         lines: list[str] = []
         before = self.quiet, self.callbacks
         self.quiet, self.callbacks = False, [lambda event: lines.append(event.info.msg)]
@@ -197,8 +197,8 @@ class Project:
 
     def run(self, *arguments: str, **variables: Any) -> dbtRunnerResult:
         """One `dbt run` that must succeed."""
-        if self.leaves_out and "--select" not in arguments:
-            arguments = (*arguments, "--exclude", *self.leaves_out)
+        if self.excluded and "--select" not in arguments:
+            arguments = (*arguments, "--exclude", *self.excluded)
         result = self.invoke("run", *arguments, **variables)
         assert result.success, failure_text(result)
         return result
@@ -208,7 +208,10 @@ class Project:
         return self.run("--select", *(f"+resequencer__{view}" for view in views), **variables)
 
     def run_again(self, *arguments: str, **variables: Any) -> dbtRunnerResult:
-        """A `dbt run` of what stores something: views stand as they are, but those that read settings that differ."""
+        """A `dbt run` of the stored tables only.
+
+        If the settings have changed, the views that feed the ledger run too.
+        """
         settings = self._settings(variables)
         stored = ["resequencer__arrivals", "resequencer__ledger"]
         if "deliveries" in settings or "actions" in settings:
@@ -217,10 +220,10 @@ class Project:
             stored = ["+resequencer__ledger"]
         return self.run("--select", *stored, *arguments, **variables)
 
-    def take_in(self, shown: str, **variables: Any) -> list[Row]:
-        """Reads and decodes what has landed. It orders nothing, which saves most of a run.
+    def ingest(self, shown: str, **variables: Any) -> list[Row]:
+        """Reads and decodes the landed records. It skips ordering, which saves most of a run.
 
-        Returns columns of int_resequencer__routed, as the records landed. `reason` and `detail` say why one fails.
+        Returns columns of int_resequencer__routed in landing order. `reason` and `detail` explain a failure.
         """
         self.run("--select", "+int_resequencer__routed", **variables)
         routed = "select *, rejection_reason as reason, rejection_detail as detail from {s}.int_resequencer__routed"
@@ -233,7 +236,7 @@ class Project:
         assert any(one.node.resource_type == "test" for one in result.result.results), "no test is selected"
 
     def refusal(self, *arguments: str, **variables: Any) -> str:
-        """One `dbt run` that must fail; what it says."""
+        """One `dbt run` that must fail. Returns its error text."""
         result = self.invoke("run", *arguments, **variables)
         assert not result.success
         return failure_text(result)
@@ -257,7 +260,7 @@ class Project:
         return str(raised.value)
 
     def compiled(self, texts: Iterable[str]) -> list[str]:
-        """What Jinja makes of each text, compiled at once."""
+        """Renders all texts with Jinja in one dbt call."""
         inline = "{# one text #} " + " as next_one, ".join(texts)
         outcome = self.invoke("compile", "--inline", inline)
         assert outcome.success, outcome.exception
@@ -288,7 +291,7 @@ class Project:
 
 @contextmanager
 def spark_settings(settings: Mapping[str, str]) -> Iterator[SparkSession]:
-    """The session with other settings, for the time being."""
+    """Changes the session's settings within the block."""
     spark = SparkSession.active()
     before = {name: spark.conf.get(name) for name in settings}
     for name, value in settings.items():
@@ -321,7 +324,7 @@ def without_clock(settings: dict[str, Any]) -> dict[str, Any]:
 
 
 def copy_of_project(root: Path) -> Path:
-    """The project's SQL in a folder of its own, to be changed."""
+    """Copies the project's SQL to a folder where a test can change it."""
     for part in ("models", "macros", "standalone", "tests/generic"):
         shutil.copytree(ROOT / part, root / part)
     shutil.copy(ROOT / "dbt_project.yml", root)
@@ -329,7 +332,7 @@ def copy_of_project(root: Path) -> Path:
 
 
 def failure_text(result: dbtRunnerResult) -> str:
-    """Everything dbt says about why an invocation failed."""
+    """All error messages of a failed dbt invocation."""
     texts = [str(result.exception)] if result.exception else []
     for node in getattr(result.result, "results", None) or []:
         if node.message and str(node.status) not in ("success", "pass"):

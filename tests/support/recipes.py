@@ -1,13 +1,14 @@
-"""The recipes of docs/recipes: their settings, records and results stand on their pages and nowhere else.
+"""Reads the recipes of docs/recipes. Each page is the only source of its settings, records and results.
 
-A page has, in this order:
-  ```yaml         settings, by their full names
-  ```sql          for a table: how it is created
-  ```json, text, csv   a file each; a line `name`: above it gives its name. What is indented continues a record;
-                  ␋, ␍ and the like stand for control characters, and then ends of lines stand for nothing
-  at <time>Z      the clock of the run
-  | … |           a table of what becomes of the messages; then perhaps
-  ```sql          a query, by ref(), and a table of its rows
+A page has these parts, in order:
+
+* A `yaml` block with the settings, by their full names.
+* If the source is a table, a `sql` block that creates it.
+* One `json`, `text` or `csv` block per file. A line `name`: above the block names the file. An indented line
+  continues a record. Symbols such as ␋ and ␍ represent control characters, and line breaks are then ignored.
+* `at <time>Z`, the clock of the run.
+* A table of the messages' verdicts.
+* Optionally, a `sql` block with a query that uses ref(), and a table of its rows.
 """
 
 from __future__ import annotations
@@ -26,7 +27,7 @@ from tests.support.project import ROOT, Project
 
 FOLDER = ROOT / "docs" / "recipes"
 PREFIX = "resequencer__"
-# A fenced block with the line `name`: that may stand above it, or a table.
+# A fenced block with an optional line `name`: above it, or a table.
 PART = re.compile(r"(?:^`(\S+)`.*:\n\n)?^```(\w+)\n((?s:.*?))^```$|((?:^\|.*\|\n)+)", re.MULTILINE)
 CONTROL = re.compile("[\u2400-\u241f]")
 
@@ -43,20 +44,20 @@ Rows = list[dict[str, str]]
 
 @dataclass
 class Recipe:
-    """One page: settings without their prefix, files by name, and what is to come of them."""
+    """One page: its settings without their prefix, its files by name, and the expected results."""
 
     name: str
     variables: dict[str, Any]
-    format: str  # of the landing place; "table" where a table is read in place
+    format: str  # the landing's format, or "table" if a table is read in place
     files: dict[str, str]
     as_of: str
-    rows: Rows  # the table of messages: message_id, verdict, and what else it shows
+    rows: Rows  # the table of messages: message_id, verdict and any other columns
     create: str = ""  # SQL that creates the table
     queries: list[tuple[str, Rows]] = field(default_factory=list)
 
     @property
     def verdicts(self) -> dict[str, list[str]]:
-        """Of each message id what becomes of the messages that have it, such as `released` or `bypass late`."""
+        """The verdicts for each message id, such as `released` or `bypass late`."""
         found: dict[str, list[str]] = {}
         for row in self.rows:
             found.setdefault(row["message_id"], []).append(row["verdict"])
@@ -64,7 +65,7 @@ class Recipe:
 
     @property
     def records(self) -> list[str]:
-        """The lines of the files. Each is a record, but in CSV a file's first, and in text as `lineSep` says."""
+        """The lines of the files. Each is a record, except for CSV headers and text with another `lineSep`."""
         return [line for text in self.files.values() for line in text.rstrip("\n").split("\n")]
 
 
@@ -90,7 +91,7 @@ def read_recipe(path: Path) -> Recipe:
             files[name or f"part-{len(files) + 1}.{language}"] = as_landed(text)
     variables = {name.removeprefix(PREFIX): value for name, value in settings.items()}
     clock = re.search(r"\bat (\d{4}-\d\d-\d\dT[\d:]+Z)", page)
-    assert clock, f"{path.name} does not say at which time it is run"
+    assert clock, f"{path.name} does not state the clock of its run"
     return Recipe(
         name=path.stem,
         variables=variables,
@@ -104,7 +105,7 @@ def read_recipe(path: Path) -> Recipe:
 
 
 def as_landed(text: str) -> str:
-    """A block as the file it stands for."""
+    """Converts a block to the contents of its file."""
     if CONTROL.search(text):
         return CONTROL.sub(lambda sign: chr(ord(sign[0]) - 0x2400), text.replace("\n", ""))
     return re.sub(r"\n +", " ", text)
@@ -117,7 +118,7 @@ def table_rows(table: str) -> Iterator[dict[str, str]]:
 
 
 def prepare(project: Project, recipe: Recipe) -> None:
-    """The project has the recipe's settings, with a landing place or table of its own, and its records."""
+    """Gives the project the recipe's settings, and puts the records in the project's own landing or table."""
     project.variables |= recipe.variables
     if recipe.format == "table":
         fill_table(project, recipe)
@@ -128,7 +129,7 @@ def prepare(project: Project, recipe: Recipe) -> None:
 
 
 def fill_table(project: Project, recipe: Recipe) -> None:
-    """The recipe's table, filled from its records; what is binary is written as text there."""
+    """Creates the recipe's table and inserts its records. The page shows binary values as text."""
     relation = recipe.variables["arrivals_relation"]
     table = f"{project.schema}.{relation.split('.')[-1]}"
     project.variables |= {"arrivals_relation": table, "landing": None}
@@ -140,7 +141,7 @@ def fill_table(project: Project, recipe: Recipe) -> None:
 
 
 def insert_rows(table: str, records: list[str]) -> None:
-    """Lines of JSON as rows of a table; what does not fit its column is null."""
+    """Inserts lines of JSON into a table. A value that does not fit its column becomes null."""
     spark = SparkSession.active()
     row = spark.table(table).schema.simpleString()
     lines = spark.createDataFrame([(line,) for line in records], "line string")
@@ -149,14 +150,14 @@ def insert_rows(table: str, records: list[str]) -> None:
 
 
 def run(project: Project, recipe: Recipe, *arguments: str) -> None:
-    """One run of what the recipe is about: the outlets, what its queries ask, and no views besides."""
+    """Runs only the models that the outlets and the recipe's queries need."""
     outlets = {f"+resequencer__{outlet}" for outlet in OUTLETS}
     asked = {f"+{name}" for query, _ in recipe.queries for name in re.findall(r"ref\('(\w+)'\)", query)}
     project.run("--select", *sorted(outlets | asked), *arguments, as_of=recipe.as_of)
 
 
 def outcome(project: Project, names: list[str]) -> Rows:
-    """What has become of the messages, with the columns that a page's table has."""
+    """The messages' verdicts, with the columns of a page's table."""
     found = []
     for outlet, at in OUTLETS.items():
         reason = "reason" if outlet in ("bypass", "failure", "pending") else "null"

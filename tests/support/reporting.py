@@ -1,4 +1,4 @@
-"""What pytest reports besides passes and failures: the number of dbt runs, and in CI a skip as a failure."""
+"""Makes pytest report the number of dbt runs, and treat a skip as a failure in CI."""
 
 import os
 from collections import Counter

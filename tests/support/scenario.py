@@ -1,7 +1,7 @@
-"""A scenario is data: rulesets, and what lands when. Its test reads what the shared lake made of it.
+"""A scenario is data: rulesets and timed records. Its test reads the results from the shared lake.
 
-Times are seconds. The lake runs at FIRST, SECOND and END, and a record lands before the first run that reaches its time.
-Names and ids get a prefix in the lake, which the test does not see.
+Times are seconds. The lake runs at FIRST, SECOND and END, and a record lands before the first run that
+reaches its time. Names and ids get a prefix in the lake, which the test does not see.
 """
 
 from __future__ import annotations
@@ -64,13 +64,13 @@ def action(what: str, second: float, sequence: str = "s", **fields: Any) -> Reco
 
 @dataclass(eq=False)
 class Scenario:
-    """It decorates its tests. They take the fixture `seen`."""
+    """A scenario decorates its tests, which take the fixture `seen`."""
 
     rulesets: dict[str, Record]
     messages: list[Record]
     outcomes: list[Record] = field(default_factory=list)
     actions: list[Record] = field(default_factory=list)
-    # The rulesets from a run on, by the run's clock.
+    # New rulesets, by the clock of the first run that uses them.
     changes: dict[float, dict[str, Record]] = field(default_factory=dict)
     # The order groups of resequencer__failover, by the run's clock.
     failover: dict[float, list[str]] = field(default_factory=dict)
@@ -78,7 +78,8 @@ class Scenario:
     first_run_at: float = FIRST
     # It is called with the project and the prefix after the last run. `seen.looked` is its result.
     look: Callable[..., Any] | None = None
-    # For what depends on all rulesets of a project, or on a run with nothing new. It costs a lake, so name the views to read.
+    # For behaviour that depends on all rulesets of a project, or on a run without input. It needs a separate
+    # lake, so name the views to read.
     is_alone: bool = False
     views: tuple[str, ...] = VIEWS
 
@@ -91,7 +92,10 @@ class Scenario:
 
     @property
     def survives_a_rebuild(self) -> bool:
-        """A rebuild has one clock and one set of settings. So it judges room, changes and failovers differently."""
+        """A rebuild has one clock and one set of settings.
+
+        So it judges overflows, changes and failovers differently.
+        """
         has_room = any("session_size" in fields for fields in self.rulesets.values())
         return not (self.changes or self.failover or has_room)
 
@@ -180,7 +184,7 @@ class Seen:
         return reasons
 
     def _own(self, value: Any) -> Any:
-        """A value with the scenario's names and seconds."""
+        """Removes the scenario's prefix from names, and converts timestamps to the scenario's seconds."""
         if isinstance(value, Micros):
             second = (value - int(ORIGIN.timestamp()) * 10**6) / 1e6
             return round(second - FIRST + self.scenario.first_run_at, 6)

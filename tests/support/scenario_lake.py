@@ -39,7 +39,7 @@ class ScenarioLake:
     def run(self) -> None:
         project, scenarios = self.project, self.prefixes.items()
         views = sorted({view for scenario in self.prefixes for view in scenario.views})
-        # With these inputs the project compiles to other SQL. So they must not depend on which tests are selected.
+        # These inputs change the compiled SQL. So they must not depend on which tests are selected.
         if any(not one.is_alone or one.outcomes or one.actions for one in self.prefixes):
             project.add_inputs("deliveries", "actions")
         for clock in CLOCKS:
@@ -74,7 +74,7 @@ class ScenarioLake:
         return Seen(scenario, self.prefixes[scenario], self.snapshots, self.looked.get(scenario))
 
 
-# A rebuild must give the same rows in these views, but for their batches.
+# A rebuild must give the same rows in these views, apart from batch ids.
 COMPARED = (*OUTLETS, "sequence_closure", "session_state", "missing_ranges", "actions_applied")
 
 

@@ -13,23 +13,23 @@ from dbt.context.providers import generate_parser_model_context
 from dbt.contracts.graph.manifest import Manifest
 from dbt_common.exceptions import DbtRuntimeError
 
-# These change no model's place in the graph, nor its configuration.
-OF_A_RUN = {
+# These settings change neither the graph nor any model's configuration.
+RUN_SETTINGS = {
     "as_of", "columns", "policies", "landing", "compile_from", "max_undecodable",
     "max_skipped_ranges", "retain", "tidy_every", "producer", "advice_slice", "what_if_from", "what_if_to", "sequence_class",
     "pipelines", "publisher", "max_references", "progress_after", "arrivals_lookback", "blocked_after",
 }  # fmt: skip
 # These change the graph only through the features that they use.
-OF_FEATURES = {"rulesets", "ruleset_defaults", "failover"}
-# Apart from features, parsing asks only for the type and the format of these.
+FEATURE_SETTINGS = {"rulesets", "ruleset_defaults", "failover"}
+# Apart from features, parsing reads only the type and the format of these settings.
 CONTENTS = {
     "subscriptions", "throughput", "resend", "deliveries", "actions", "arrivals_relation", "arrivals_cursor",
     "arrivals_cursor_by", "forwarding",
 }  # fmt: skip
 
 
-def of_the_graph(settings: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in settings.items() if name not in OF_A_RUN and value is not None}
+def graph_settings(settings: Mapping[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in settings.items() if name not in RUN_SETTINGS and value is not None}
 
 
 @dataclass
@@ -44,12 +44,12 @@ class Shapes:
         try:
             features = self._features(settings)
         except DbtRuntimeError:
-            # Wrong settings get a parse of their own, which refuses them.
+            # Invalid settings get their own parse, which rejects them.
             return dict(settings)
         return features | {
             name: _form(value) if name in CONTENTS else value
             for name, value in settings.items()
-            if name not in OF_FEATURES
+            if name not in FEATURE_SETTINGS
         }
 
     def _features(self, settings: Mapping[str, Any]) -> dict[str, bool]:

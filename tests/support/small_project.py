@@ -18,7 +18,7 @@ def small_project(
     more: dict[str, Any] | None = None,
     **target: str,
 ) -> Path:
-    """A dbt project whose model is the query; `settings` of the session, `more` of dbt_project.yml."""
+    """A dbt project whose only model is the query. `settings` configures Spark, and `more` extends dbt_project.yml."""
     (directory / "models").mkdir(parents=True)
     (directory / "models" / "one.sql").write_text("{{ config(materialized='table') }} " + query)
     (directory / "dbt_project.yml").write_text(

@@ -1,4 +1,4 @@
-"""Throw-away lakes and Spark's servers for the tests of the adapter and of the targets."""
+"""Temporary lakes and Spark servers, for the tests of the adapter and the targets."""
 
 import os
 import signal
@@ -27,7 +27,7 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.master": "local[2]",
         "spark.driver.memory": "1g",
         "spark.driver.extraJavaOptions": (
-            f"{COMPILES_ONCE} -Xms1g -Xmn400m -Xss64m"  # statements nest deep
+            f"{COMPILES_ONCE} -Xms1g -Xmn400m -Xss64m"  # statements are deeply nested
             f" -Dderby.stream.error.file={home}/derby.log -Dlog4j2.configurationFile={_LOGGING}"
         ),
         "spark.hadoop.javax.jdo.option.ConnectionURL": metastore,
@@ -36,7 +36,7 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.sql.catalog.spark_catalog": "org.apache.spark.sql.delta.catalog.DeltaCatalog",
         "spark.databricks.delta.snapshotPartitions": "1",
         "spark.sql.shuffle.partitions": "2",
-        # Over a few rows a query that is run once is not worth compiling, and there is nothing to adapt to.
+        # A query that runs once over a few rows gains nothing from compilation or adaptive execution.
         "spark.sql.codegen.wholeStage": "false",
         "spark.sql.codegen.factoryMode": "NO_CODEGEN",
         "spark.sql.adaptive.enabled": "false",
@@ -57,7 +57,7 @@ def free_port() -> int:
 
 
 def listens(port: int) -> bool:
-    """Whether something on this machine takes connections at a port."""
+    """Whether a local port accepts connections."""
     with suppress(OSError):
         socket.create_connection(("127.0.0.1", port), 1).close()
         return True
@@ -66,10 +66,10 @@ def listens(port: int) -> bool:
 
 @dataclass(frozen=True)
 class Server:
-    """A server of Spark's."""
+    """A running Spark server."""
 
     address: str
-    """Such as sc://127.0.0.1:15002; of a Thrift server, its port."""
+    """For example, sc://127.0.0.1:15002. For a Thrift server, only the port."""
     group: int
     """Its process group."""
     warehouse: Path
@@ -78,10 +78,10 @@ class Server:
 
 @contextmanager
 def connect_server(home: Path, memory: str = "1g", **environment: str) -> Iterator[Server]:
-    """A Spark Connect server with a lake of its own, stopped at the end if it still runs then.
+    """A Spark Connect server with its own lake. It is stopped after the block if it is still running.
 
     Raises:
-        RuntimeError: it did not start; with the end of its log.
+        RuntimeError: the server did not start. The message has the end of its log.
     """
     port = free_port()
     settings = {"spark.sql.catalogImplementation": "hive", "spark.connect.grpc.binding.port": str(port)}
@@ -92,10 +92,12 @@ def connect_server(home: Path, memory: str = "1g", **environment: str) -> Iterat
 
 @contextmanager
 def thrift_server(home: Path) -> Iterator[Server]:
-    """A Thrift server with 2 GB, Delta and otherwise Spark's defaults, such as ANSI mode. It is stopped at the end if it still runs then.
+    """A Thrift server with 2 GB, Delta and otherwise Spark's defaults, such as ANSI mode.
+
+    It is stopped after the block if it is still running.
 
     Raises:
-        RuntimeError: it did not start; with the end of its log.
+        RuntimeError: the server did not start. The message has the end of its log.
     """
     port = free_port()
     bound = {"hive.server2.thrift.port": str(port), "hive.server2.thrift.bind.host": "127.0.0.1"}
@@ -133,7 +135,7 @@ def _server(
             env=os.environ
             | {"SPARK_HOME": str(spark_home), "PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
             | environment,
-            start_new_session=True,  # a group of its own, which can be stopped whole
+            start_new_session=True,  # so that the whole process group can be stopped
         )
     try:
         _wait_for(port, server, log)

@@ -1,4 +1,4 @@
-"""What tables hold, to be compared between lakes."""
+"""Reads the contents of tables, to compare lakes."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ TABLES = [
     "acknowledgeable",
 ]
 
-# Not in every project (resequencer__advice), or left out of it (LEFT_OUT).
+# These are optional (resequencer__advice), or excluded from most test runs (LEFT_OUT).
 OTHERS = [
     "actions_applied", "dead_letter", "delivery", "delivery_attempts", "flow_control", "forwarded", "handover", "rejected_inputs",
     "resend_requests", "ruleset_status", "session_history", "session_state",
@@ -27,14 +27,13 @@ OTHERS = [
     "throughput_baseline",
 ]  # fmt: skip
 
-# The tables that are stored, without what differs though nothing is wrong: when a file was written, and what
-# cannot be compared (maps).
+# The stored tables, without file times, which may differ, and without maps, which cannot be compared.
 STORED = {
     "resequencer__ledger": "select * except (batch, properties), batch.number, batch.clock, batch.arrivals_to, properties['kind'] from {}",
     "resequencer__arrivals": "select * except (file_modified_at, ingested_at) from {}",
     "resequencer__inputs": "select * except (record, place), to_json(record), if(kind = 'file', null, place) as place from {}",
     "resequencer__subscription_versions": "select * from {}",
-    # Nor which run decided, since who goes on after a crash is another one.
+    # The deciding run is omitted too, because a different run continues after a crash.
     "resequencer__messagebox": (
         "select * except (batch, input, moment, spells, status), to_json(input), moment.us, status.status, status.wanted, status.version,"
         " status.from_place.us as from_us, status.changed_by as status_changed_by, batch.number, batch.clock_us, batch.last_clock_us,"
@@ -45,7 +44,7 @@ STORED = {
 
 
 def table_contents(sql: Callable[[str], Any], schema: str) -> dict[str, list[str]]:
-    """Every row of the public tables but its batch, as text, in a fixed order; `sql` is a session's."""
+    """The sorted rows of the public tables as text, without batch ids. `sql` is a Spark session's method."""
     there = {row["tableName"] for row in sql(f"show tables in {schema}").collect()}
     return {
         table: sorted(
@@ -63,9 +62,10 @@ def table_contents(sql: Callable[[str], Any], schema: str) -> dict[str, list[str
 def stored_differences(
     sql: Callable[[str], Any], schema: str, warehouse: Path, with_places: bool = True
 ) -> list[Any]:
-    """Rows of the tables that the schema stores that only it has, or only another lake's warehouse folder.
+    """The stored rows that differ between a schema and another lake's warehouse folder.
 
-    A record's `place` only orders it within its file. Its value depends on how Spark has shared the files among tasks.
+    A record's `place` only orders it within its file. Its value depends on how Spark has divided the files
+    among tasks.
     """
     rows: list[Any] = []
     stored = {row["tableName"] for row in sql(f"show tables in {schema}").collect()} & STORED.keys()
@@ -82,7 +82,7 @@ def stored_differences(
 
 
 def contents(project: Project, table: str) -> list[str]:
-    """Every row of a public table but its batch, as text, in a fixed order."""
+    """The sorted rows of a public table as text, without batch ids."""
     rows = project.query(f"select * from {{s}}.resequencer__{table}")
     return sorted(
         json.dumps(

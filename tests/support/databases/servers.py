@@ -99,7 +99,7 @@ def mysql(folder):
     with TemporaryDirectory() as data:
         command = [program("mysqld"), "--no-defaults", f"--datadir={data}", f"--user={getpass.getuser()}"]
         subprocess.run([*command, "--initialize-insecure"], check=True)
-        # With small log files, positions often start again.
+        # With small log files, positions restart often.
         command += [
             "--bind-address=127.0.0.1", f"--port={port}", f"--socket={data}/socket", "--loose-mysqlx=off",
             "--default-time-zone=+00:00", "--max-binlog-size=200K",

@@ -16,8 +16,8 @@ import scala.collection.immutable.Seq;
  * A rule for Spark's optimizer in tests: the list of a Delta table's files is fetched once for each version.
  *
  * Delta keeps that list with Spark's workers, and each scan of the table begins with a job that filters it. Here Delta's
- * filter is applied to the same rows without a job; whatever else Delta asks of that list alone gets these rows, too.
- * Queries of the project are left as they are.
+ * filter is applied to the same rows without a job. Delta's other queries of only that list also use these rows.
+ * The project's queries are unchanged.
  */
 public class FilesInDriver extends Rule {
     private final Map fetched = Collections.synchronizedMap(new WeakHashMap());

@@ -10,10 +10,10 @@ import org.apache.spark.sql.hive.HiveExternalCatalog;
 import org.apache.spark.sql.hive.client.HiveClient;
 
 /**
- * Between Spark and Hive's metastore in tests: what that has said of a table holds until something is written to it.
+ * Caches the Hive metastore's answers about tables in tests, until the next write to the metastore.
  *
- * Spark asks several times at each mention of a table. Every write goes to the metastore, and every answer has come from it; an
- * embedded one has no other writer. Spark makes one call at a time.
+ * Spark asks several times at each mention of a table. Every write goes to the metastore, and every answer came from it. An
+ * embedded metastore has no other writer. Spark makes one call at a time.
  */
 public class TablesAskedOnce implements InvocationHandler {
     private final Map answersByTable = new HashMap();

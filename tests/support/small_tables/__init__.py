@@ -1,6 +1,7 @@
-"""The Spark of a pytest worker scans small tables some thousand times: what each scan costs before its first row.
+"""Reduces the fixed cost of a scan, because a pytest worker's Spark scans small tables thousands of times.
 
-`make build`, and tests that start a process or a server, have Spark without this; several compare their tables with a worker's.
+`make build` and tests that start a process or a server use Spark without this tuning. Several of them compare
+their tables with a worker's.
 """
 
 from __future__ import annotations
@@ -19,27 +20,28 @@ UNUSED_BY_TESTS = (
 
 
 def tune_for_small_tables() -> None:
-    """From now on, if this process has an embedded Spark."""
+    """Tunes this process's embedded Spark, if it has one."""
     if SparkContext._active_spark_context is not None:
         _tune(SparkSession.active())
 
 
 @cache
 def _tune(session: Any) -> None:
-    # Each scan and write sends its tasks Hadoop's thousand settings, packed one by one; most are of services that no test has.
+    # Each scan and write serializes Hadoop's thousand settings for its tasks, one by one. Most are for
+    # services that no test uses.
     settings = session._jsc.hadoopConfiguration()
     for name in settings.getValByRegex(UNUSED_BY_TESTS):
         settings.unset(name)
 
-    of_java = session._jsparkSession
-    set_rules = getattr(of_java.experimental(), "extraOptimizations_$eq")
+    java_session = session._jsparkSession
+    set_rules = getattr(java_session.experimental(), "extraOptimizations_$eq")
     set_rules(session._jvm.PythonUtils.toSeq([_new(session, "FilesInDriver")]))
     if session.conf.get("spark.sql.catalogImplementation") == "hive":
-        _new(session, "TablesAskedOnce").putInto(of_java.sharedState().externalCatalog().unwrapped())
+        _new(session, "TablesAskedOnce").putInto(java_session.sharedState().externalCatalog().unwrapped())
 
 
 def _new(session: Any, name: str) -> Any:
-    """An object of a class of this folder. Janino, the compiler that Spark brings, knows no lambdas and no generics."""
+    """Instantiates a Java class of this folder. Spark's compiler, Janino, supports neither lambdas nor generics."""
     compiler = session._jvm.org.codehaus.janino.SimpleCompiler()
     compiler.cook(Path(__file__).with_name(f"{name}.java").read_text(encoding="utf-8"))
     return compiler.getClassLoader().loadClass(name).newInstance()

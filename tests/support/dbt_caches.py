@@ -1,7 +1,7 @@
-"""A test process has dbt parse the same project some dozen times, whenever settings differ: what texts give is kept.
+"""Caches dbt's parsing, because a test process parses the project dozens of times with different settings.
 
-The tree of a macro depends on its text and on nothing else; so does whether an entry of YAML fits dbt's schema. Tests that start
-a process of their own run dbt without this.
+A macro's syntax tree depends only on its text, and so does the validity of a YAML entry. Tests that start
+their own process run dbt without these caches.
 """
 
 from __future__ import annotations
@@ -19,10 +19,11 @@ from dbt_common.events.event_manager import EventManager
 from dbt_common.tests import enable_test_caching
 
 
-def remember_what_texts_give() -> None:
-    """From now on, in this process."""
-    enable_test_caching()  # as for dbt's own tests: the blocks of a file, and what a macro calls
-    # For each command dbt finds out which module has named each of its flags, by looking through all modules for every frame.
+def cache_parsing() -> None:
+    """Enables the caches for the rest of this process."""
+    enable_test_caching()  # as in dbt's own tests: caches a file's blocks and a macro's calls
+    # For each command, dbt would find the module that defines each flag by searching all modules for every
+    # stack frame.
     BehaviorFlagRendered._default_source = staticmethod(lambda: "dbt")  # type: ignore[method-assign]
     parse = MacroFuzzEnvironment._parse
     trees: dict[Any, Any] = {}
@@ -49,7 +50,7 @@ def remember_what_texts_give() -> None:
 
 @contextmanager
 def without_debug_events() -> Iterator[None]:
-    """dbt would format some thousand debug lines a run, each with its SQL, and then write none."""
+    """dbt would format thousands of debug lines per run, each with its SQL, and then write none of them."""
     fire = EventManager.fire_event
 
     def fire_others(self: Any, event: Any, level: Any = None, *more: Any, **named: Any) -> None:
