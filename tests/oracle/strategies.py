@@ -247,7 +247,7 @@ def value_rulesets() -> st.SearchStrategy[Ruleset]:
 
 
 @st.composite
-def crowded_rulesets(draw: st.DrawFn) -> Ruleset:
+def overflow_rulesets(draw: st.DrawFn) -> Ruleset:
     """Rulesets with a ``session_size`` small enough to overflow."""
     bakes = st.sampled_from([2, 8, 1_000])
     ruleset = draw(

@@ -69,7 +69,7 @@ def test_agreement_on_random_cases(ties: bool, last: bool) -> None:
 @settings(max_examples=300 * TIMES, deadline=None)
 @given(cases())
 def test_agreement_over_runs_and_late_landings(case: Case) -> None:
-    """The closed form knows no runs: it sees effective arrivals and the last clock."""
+    """The closed form ignores runs. It uses only the effective arrivals and the last clock."""
     result = simulate(case.ruleset, case.runs)
     formula = evaluate(case.ruleset, case.arrivals, result.moments, case.final_clock_us)
     assert list(result.verdicts) == formula
@@ -77,8 +77,8 @@ def test_agreement_over_runs_and_late_landings(case: Case) -> None:
 
 @settings(max_examples=300 * TIMES, deadline=None)
 @given(cases(fifo_rulesets()))
-def test_in_order_of_arrival_is_static_mode_with_moments_as_keys(case: Case) -> None:
-    """Each message's key is its place among all that came: with T = 0 nothing comes before a higher one."""
+def test_fifo_equals_static_mode_with_moments_as_keys(case: Case) -> None:
+    """Each message's key is its rank in arrival order, so with T = 0 no message is late."""
     result = simulate(case.ruleset, case.runs)
     by_moment = sorted(range(len(result.moments)), key=lambda index: result.moments[index])
     places = {index: place for place, index in enumerate(by_moment, start=1)}

@@ -15,11 +15,11 @@ from .strategies import (
     Recut,
     ahead_of_time,
     cases,
-    crowded_rulesets,
     gap_rulesets,
     linked_restarting_rulesets,
     linked_rulesets,
     mode_rulesets,
+    overflow_rulesets,
     partial_rulesets,
     recuts,
     reopening_rulesets,
@@ -34,7 +34,7 @@ NEVER_US = 1_000_000
 MODES = st.one_of(mode_rulesets(), mode_rulesets(), reopening_rulesets())
 
 
-def followed_rulesets() -> st.SearchStrategy[Ruleset]:
+def clock_independent_rulesets() -> st.SearchStrategy[Ruleset]:
     """All rulesets whose verdicts are independent of the runs' clocks, including those with epochs."""
     return st.one_of(
         mode_rulesets(),
@@ -47,33 +47,33 @@ def followed_rulesets() -> st.SearchStrategy[Ruleset]:
     )
 
 
-def of_the_sequence(snapshot: Snapshot) -> Snapshot:
+def sequence_state(snapshot: Snapshot) -> Snapshot:
     """The parts of a snapshot that are independent of the landing order."""
-    earlier = tuple(map(of_the_sequence, snapshot.earlier))
+    earlier = tuple(map(sequence_state, snapshot.earlier))
     return replace(snapshot, verdicts=(), numbers=(), epochs=(), earlier=earlier)
 
 
 @settings(max_examples=EXAMPLES, deadline=None)
-@given(recuts(followed_rulesets()))
+@given(recuts(clock_independent_rulesets()))
 def test_cutting_at_clocks_changes_nothing(recut: Recut) -> None:
     """G2: the same final verdicts, reasons, times, positions and tables, however the arrivals are cut."""
     whole = simulate(recut.whole.ruleset, recut.whole.runs)
     cut = simulate(recut.cut.ruleset, recut.cut.runs)
     assert list(cut.verdicts) == [whole.verdicts[index] for index in recut.origin]
     assert list(cut.final.numbers) == [whole.final.numbers[index] for index in recut.origin]
-    assert of_the_sequence(cut.final) == of_the_sequence(whole.final)
+    assert sequence_state(cut.final) == sequence_state(whole.final)
     if whole.final.epochs:
         assert list(cut.final.epochs) == [whole.final.epochs[index] for index in recut.origin]
 
 
 @settings(max_examples=EXAMPLES, deadline=None)
-@given(cases(st.one_of(followed_rulesets(), ahead_of_time(MODES)), with_drops=True))
-def test_a_rebuild_from_effective_arrivals_gives_the_same(case: Case) -> None:
+@given(cases(st.one_of(clock_independent_rulesets(), ahead_of_time(MODES)), with_drops=True))
+def test_a_rebuild_from_effective_arrivals_gives_the_same_result(case: Case) -> None:
     """G2: with late landings too, one run over the stored effective arrivals rebuilds every verdict."""
     assert rebuild(case.ruleset, case.runs).final == simulate(case.ruleset, case.runs).final
 
 
-def check_that_verdicts_stand(case: Case) -> None:
+def check_verdicts_are_final(case: Case) -> None:
     result = simulate(case.ruleset, case.runs)
     for count, snapshot in enumerate(result.snapshots, start=1):
         assert simulate(case.ruleset, case.runs[:count]).final == snapshot
@@ -82,38 +82,38 @@ def check_that_verdicts_stand(case: Case) -> None:
 
 
 @settings(max_examples=EXAMPLES, deadline=None)
-@given(cases(st.one_of(followed_rulesets(), ahead_of_time(MODES)), with_drops=True))
-def test_each_snapshot_is_what_a_shorter_history_ends_with_and_verdicts_stand(case: Case) -> None:
-    check_that_verdicts_stand(case)
+@given(cases(st.one_of(clock_independent_rulesets(), ahead_of_time(MODES)), with_drops=True))
+def test_each_snapshot_equals_a_shorter_history_and_verdicts_are_final(case: Case) -> None:
+    check_verdicts_are_final(case)
 
 
 @settings(max_examples=EXAMPLES // 2, deadline=None)
-@given(cases(crowded_rulesets()))
-def test_what_went_for_want_of_room_stays_gone_and_the_rest_fits(case: Case) -> None:
-    """``session_size`` depends on when runs are, but what a run has decided stands, and nothing leaves twice."""
-    check_that_verdicts_stand(case)
+@given(cases(overflow_rulesets()))
+def test_overflow_verdicts_are_final_and_the_held_messages_fit(case: Case) -> None:
+    """``session_size`` depends on the runs' clocks, but verdicts are final and nothing is released twice."""
+    check_verdicts_are_final(case)
     for snapshot in simulate(case.ruleset, case.runs).snapshots:
         held = [v for v in snapshot.verdicts if v.outcome == "pending" and v.reason != "after_clock"]
         assert len(held) <= (case.ruleset.session_size or 0)
-    check_that_it_leaves_in_order_and_once(case)
+    check_released_in_order_and_once(case)
 
 
-def check_that_it_leaves_in_order_and_once(case: Case) -> None:
+def check_released_in_order_and_once(case: Case) -> None:
     ruleset = case.ruleset
     result = simulate(ruleset, case.runs)
     order = result.released_indexes()
     numbering = numbering_of(ruleset)
     in_order = Numbering(ruleset).published if ruleset.wrap_at is not None else numbering.number_of
-    left = sorted(
+    releases = sorted(
         [(v.release_position or 0, v.event_time_us or 0, result.final.numbers[i] or 0)
          for i, v in enumerate(result.verdicts) if v.outcome == "released"]
         + [(s.release_position, s.released_at_us, s.number) for s in result.final.stand_ins]
     )  # fmt: skip
     assert len(result.verdicts) == len(case.landed)
-    assert [position for position, _, _ in left] == list(range(1, len(left) + 1))
-    assert [time for _, time, _ in left] == sorted(time for _, time, _ in left)
+    assert [position for position, _, _ in releases] == list(range(1, len(releases) + 1))
+    assert [time for _, time, _ in releases] == sorted(time for _, time, _ in releases)
     if ruleset.session_timeout_us is None:
-        released = [in_order(number) for _, _, number in left]
+        released = [in_order(number) for _, _, number in releases]
         assert released == sorted(released)
         identities = Counter(
             (result.final.numbers[i], "" if ruleset.key_type == "sequence" else case.landed[i].message_id)
@@ -151,13 +151,13 @@ def check_that_it_leaves_in_order_and_once(case: Case) -> None:
 @given(cases(st.one_of(mode_rulesets(), partial_rulesets().filter(lambda r: not r.reopen)), with_drops=True))
 def test_released_in_order_and_once(case: Case) -> None:
     """G1 and G6."""
-    check_that_it_leaves_in_order_and_once(case)
+    check_released_in_order_and_once(case)
 
 
 @settings(max_examples=EXAMPLES, deadline=None)
 @given(cases(reopening_rulesets()))
-def test_each_epoch_is_as_if_it_stood_alone(case: Case) -> None:
-    """``reopen``: the messages of an epoch, alone and never begun again, get the same verdicts, and close it before the next."""
+def test_each_epoch_behaves_like_a_separate_sequence(case: Case) -> None:
+    """An epoch's messages get the same verdicts alone and without ``reopen``. It closes before the next opens."""
     result = simulate(case.ruleset, case.runs)
     closings = [snapshot.closed_at_us for snapshot in result.final.earlier]
     before = 0
@@ -186,10 +186,10 @@ def test_each_epoch_is_as_if_it_stood_alone(case: Case) -> None:
 
 @settings(max_examples=EXAMPLES, deadline=None)
 @given(cases(mode_rulesets()))
-def test_missing_ranges_are_the_gaps_of_what_came(case: Case) -> None:
+def test_missing_ranges_are_the_gaps_between_arrivals(case: Case) -> None:
     result = simulate(case.ruleset, case.runs)
     step = case.ruleset.step
-    came = {
+    arrived = {
         number
         for number, verdict in zip(result.final.numbers, result.verdicts, strict=True)
         if verdict.reason not in ("invalid_key", "before_start", "last_conflict", "after_clock")
@@ -199,7 +199,7 @@ def test_missing_ranges_are_the_gaps_of_what_came(case: Case) -> None:
     for gap in sorted(result.missing_ranges, key=lambda gap: gap.range_start):
         assert gap.range_start <= gap.range_end
         assert (gap.range_end - gap.range_start) % step == 0
-        assert not any(gap.range_start <= number <= gap.range_end for number in came if number is not None)
+        assert not any(gap.range_start <= number <= gap.range_end for number in arrived if number is not None)
         assert result.next_expected is not None
         assert previous is None or previous.range_end + step < gap.range_start
         if not stand_ins.isdisjoint(range(gap.range_start, min(gap.range_end, gap.range_start + 99) + 1)):
@@ -231,10 +231,10 @@ def test_a_heartbeat_rounds_times_up_and_changes_nothing_else(case: Case) -> Non
 
 @settings(max_examples=EXAMPLES // 2, deadline=None)
 @given(cases(gap_rulesets()))
-def test_stand_ins_leave_no_gap_and_a_whole_sequence_leaves_at_once(case: Case) -> None:
+def test_stand_ins_fill_every_gap_and_a_whole_sequence_is_released_at_once(case: Case) -> None:
     ruleset = case.ruleset
     result = simulate(ruleset, case.runs)
-    left = sorted(
+    releases = sorted(
         [v.event_time_us or 0 for v in result.verdicts if v.outcome == "released"]
         + [stand_in.released_at_us for stand_in in result.final.stand_ins]
     )
@@ -245,8 +245,8 @@ def test_stand_ins_leave_no_gap_and_a_whole_sequence_leaves_at_once(case: Case) 
     if ruleset.on_gap in ("stand_in", "wait", "suspend") and numbers:
         assert numbers == list(range(numbers[0], numbers[-1] + 1, ruleset.step))
     if ruleset.hold is not None:
-        assert len(set(left)) <= 1
-        assert not left or result.final.last_number is not None
+        assert len(set(releases)) <= 1
+        assert not releases or result.final.last_number is not None
 
 
 @settings(max_examples=EXAMPLES // 2, deadline=None)
@@ -271,8 +271,8 @@ def test_a_counter_moves_by_less_than_half_its_range(case: Case) -> None:
 
 @settings(max_examples=EXAMPLES // 2, deadline=None)
 @given(cases(session_rulesets()))
-def test_a_session_is_sorted_and_only_repeats_leave_otherwise(case: Case) -> None:
-    """What leaves at one moment is sorted; nothing but a repeat within a session is bypassed."""
+def test_a_session_is_sorted_and_only_duplicates_are_bypassed(case: Case) -> None:
+    """Messages released together are sorted. Only a duplicate within a session is bypassed."""
     result = simulate(case.ruleset, case.runs)
     sign = -1 if case.ruleset.order == "descending" else 1
     released = [
@@ -285,8 +285,8 @@ def test_a_session_is_sorted_and_only_repeats_leave_otherwise(case: Case) -> Non
 
 @settings(max_examples=EXAMPLES // 2, deadline=None)
 @given(cases(gap_rulesets()))
-def test_what_suspends_waits_and_what_stands_in_skips(case: Case) -> None:
-    """``suspend`` decides as ``wait`` does, ``stand_in`` for any gap as ``skip``: but for the reason, and the places."""
+def test_suspend_acts_like_wait_and_stand_in_acts_like_skip(case: Case) -> None:
+    """Only reasons and release positions differ, if ``max_stand_ins`` allows every gap."""
     ruleset = case.ruleset
     assume(ruleset.on_gap in ("suspend", "stand_in"))
     if ruleset.on_gap == "suspend":
@@ -316,36 +316,36 @@ def test_a_start_after_one_bake_time_is_the_default(case: Case) -> None:
 
 @settings(max_examples=EXAMPLES // 2, deadline=None)
 @given(cases(starting_rulesets()))
-def test_nothing_leaves_or_is_late_before_the_start_is_known(case: Case) -> None:
-    """And then the smallest number that has come is the first to leave, all below it is late or comes again."""
+def test_nothing_is_released_or_late_before_the_start_is_known(case: Case) -> None:
+    """The lowest number received is then released first. Lower numbers are late or duplicates."""
     ruleset = case.ruleset
     assume(not any(arrival.is_last for arrival in case.arrivals))
     result = simulate(ruleset, case.runs)
-    came = list(zip(result.effective_arrivals_us, result.final.numbers, result.verdicts, strict=True))
-    first_us = min((at_us for at_us, _, verdict in came if verdict.reason != "after_clock"), default=None)
+    arrived = list(zip(result.effective_arrivals_us, result.final.numbers, result.verdicts, strict=True))
+    first_us = min((at_us for at_us, _, verdict in arrived if verdict.reason != "after_clock"), default=None)
     if first_us is None:
         return
     starts_us = first_us + (ruleset.start_after_us or 0)
     sign = -1 if ruleset.order == "descending" else 1
-    for at_us, _, verdict in came:
+    for at_us, _, verdict in arrived:
         if verdict.outcome == "released":
             assert (verdict.event_time_us or 0) >= starts_us
         if verdict.reason == "late":
             assert at_us >= starts_us
-    early = [sign * (number or 0) for at_us, number, _ in came if at_us < starts_us]
+    early = [sign * (number or 0) for at_us, number, _ in arrived if at_us < starts_us]
     if early and starts_us <= case.final_clock_us and ruleset.hold is None and ruleset.heartbeat_us is None:
-        places = {verdict.release_position: sign * (number or 0) for _, number, verdict in came}
+        places = {verdict.release_position: sign * (number or 0) for _, number, verdict in arrived}
         assert places[1] == min(early)
 
 
 @settings(max_examples=EXAMPLES // 2, deadline=None)
 @given(cases(ahead_of_time(st.one_of(mode_rulesets(), mode_rulesets()))))
 def test_an_arrival_time_too_far_ahead_counts_as_the_clock(case: Case) -> None:
-    """Only then, and it is judged in the run that takes it in."""
+    """Other arrival times never move back. The message is judged by the run that ingests it."""
     ahead_us = case.ruleset.max_ahead_us or 0
     result = simulate(case.ruleset, case.runs)
-    taken_in = [(run.clock_us, arrival) for run in case.runs for arrival in run.arrivals]
-    for (clock_us, arrival), effective_us in zip(taken_in, result.effective_arrivals_us, strict=True):
+    ingested = [(run.clock_us, arrival) for run in case.runs for arrival in run.arrivals]
+    for (clock_us, arrival), effective_us in zip(ingested, result.effective_arrivals_us, strict=True):
         if arrival.arrived_at_us > clock_us + ahead_us:
             assert effective_us == clock_us
         else:
