@@ -21,7 +21,6 @@ from tests.oracle.strategies import (
     advised_rulesets,
     ahead_of_time,
     claimed_rulesets,
-    crowded_rulesets,
     drops,
     far_ahead_rulesets,
     fifo_rulesets,
@@ -32,6 +31,7 @@ from tests.oracle.strategies import (
     linked_rulesets,
     mixed_order_rulesets,
     more_overflow_rulesets,
+    overflow_rulesets,
     paired_rulesets,
     partial_rulesets,
     reopening_rulesets,
@@ -158,7 +158,7 @@ MODES: dict[str, st.SearchStrategy[Ruleset]] = {
         st.one_of(fifo_rulesets(), ticking(fifo_rulesets())),
     ),
     "queues": st.builds(replace, st.one_of(fifo_rulesets(), ticking(fifo_rulesets())), unique_ids_us=st.sampled_from([1, 4, 8, 1_000])),
-    "room": st.one_of(crowded_rulesets(), ticking(crowded_rulesets())),
+    "room": st.one_of(overflow_rulesets(), ticking(overflow_rulesets())),
     "more_room": st.one_of(more_overflow_rulesets(), more_overflow_rulesets(), ticking(more_overflow_rulesets())),
     "epochs": reopening_rulesets(),
     "restarts": restarting_rulesets(),
@@ -172,8 +172,8 @@ MODES: dict[str, st.SearchStrategy[Ruleset]] = {
     ),
     "streams": streams_rulesets(),
     "pairs": paired_rulesets(),
-    "every": st.one_of(streams_rulesets(), crowded_rulesets(), crowded_rulesets(), restarting_rulesets(), restarting_rulesets(), linked_rulesets(), *[written_in_parts(st.one_of(
-        plain_rulesets(), reopening_rulesets(), value_rulesets(), crowded_rulesets(), gap_rulesets(), ticking(gap_rulesets()),
+    "every": st.one_of(streams_rulesets(), overflow_rulesets(), overflow_rulesets(), restarting_rulesets(), restarting_rulesets(), linked_rulesets(), *[written_in_parts(st.one_of(
+        plain_rulesets(), reopening_rulesets(), value_rulesets(), overflow_rulesets(), gap_rulesets(), ticking(gap_rulesets()),
         replacing_rulesets(), ticking(st.one_of(claimed_rulesets(), value_rulesets())),
     ))] * 5),
 }  # fmt: skip
