@@ -5,10 +5,10 @@ with
 {% if has_subscriptions() -%}
 routing_run as (
 
-    -- A reroute or backfill splits a run of the MessageBox into several batches.
-    select min_by(batch_id, struct(-batch.run, batch_id)) as first_batch
+    -- A reroute or backfill splits a run of the MessageBox into several batches. All count, and only the last has is_whole.
+    select coalesce(max(batch_id), 0) + 1 as first_batch
     from {{ ref('resequencer__messagebox') }}
-    where disposition = 'batch'
+    where disposition = 'batch' and batch.is_whole and batch_id < {{ newest_messagebox_number() }}
 
 ),
 
