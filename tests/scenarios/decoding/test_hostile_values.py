@@ -515,18 +515,18 @@ def test_one_value_in_a_later_file_changes_no_other_record(project: Project) -> 
     project.variables["columns"] = one_value.COLUMNS
     project.land("part-1.json", [good("first")])
     assert decode(project) == {"first": GOOD}
-    spoilt_by = {}
+    corrupted_by = {}
     for place in PLACES:
         for value in ALL:
-            number = len(spoilt_by)
-            spoilt_by[f"bad-{number}"] = place, value
+            number = len(corrupted_by)
+            corrupted_by[f"bad-{number}"] = place, value
             bad = corrupted(f"bad-{number}", place, value)
             project.land(f"part-{number + 2}.json", [good(f"good-{number}"), bad])
     found = decode(project)
-    assert len(found) == 2 * len(spoilt_by) + 1
-    assert [id for id in found if id not in spoilt_by and found[id] != GOOD] == []
-    wrong = {id: differing(found[id], GOOD, *change) for id, change in spoilt_by.items()}
-    assert not (values := {str(spoilt_by[id][1])[:30] for id in wrong if wrong[id]}), str(values)
+    assert len(found) == 2 * len(corrupted_by) + 1
+    assert [id for id in found if id not in corrupted_by and found[id] != GOOD] == []
+    wrong = {id: differing(found[id], GOOD, *change) for id, change in corrupted_by.items()}
+    assert not (values := {str(corrupted_by[id][1])[:30] for id in wrong if wrong[id]}), str(values)
 
 
 @pytest.mark.long(part="files")

@@ -60,17 +60,17 @@ def test_a_recipe_gives_what_its_page_says(project: Project, recipe: Recipe, siz
     assert in_any_order(outcome(project, list(recipe.rows[0]))) == in_any_order(recipe.rows)
     for query, rows in recipe.queries:
         assert in_any_order(answer(project, query, rows[0])) == in_any_order(rows)
-    spoilt_records_stop_nothing(project, recipe, size)
+    corrupted_records_stop_nothing(project, recipe, size)
 
 
-def spoilt_records_stop_nothing(project: Project, recipe: Recipe, size: str) -> None:
-    """The recipe's records once more, each spoilt in many ways, and behind each of them the last good one.
+def corrupted_records_stop_nothing(project: Project, recipe: Recipe, size: str) -> None:
+    """The recipe's records once more, each corrupted in many ways, and behind each of them the last good one.
 
     Every one has a verdict, those there were stand, and the good one is read as it was: that is all that its verdict goes by.
     """
     decided = f"select md5(message_id), outcome from ({VERDICTS}) where outcome not like 'pending%'"
     before = Counter(map(tuple, project.query(decided)))
-    land = insert_spoilt_rows if recipe.format == "table" else land_spoilt_records
+    land = insert_corrupted_rows if recipe.format == "table" else land_corrupted_records
     good = decoded(project)
     count = land(project, recipe, size)
     later = datetime.fromisoformat(recipe.as_of) + timedelta(days=1)
@@ -97,13 +97,13 @@ def spoilt_records_stop_nothing(project: Project, recipe: Recipe, size: str) -> 
 
 
 def variants_of(records: list[str], recipe: Recipe, size: str) -> list[str]:
-    """The first three records, spoilt; `large`: with values of 10 MB, too."""
+    """The first three records, corrupted; `large`: with values of 10 MB, too."""
     lines = [line for turn, record in enumerate(records[:3]) for line in corrupted(record, turn)]
     return lines + (with_ten_megabytes(records[0], str(recipe.variables)) if size == "large" else [])
 
 
-def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
-    """Land them as files; how many are spoilt."""
+def land_corrupted_records(project: Project, recipe: Recipe, size: str) -> int:
+    """Land them as files; how many are corrupted."""
     ends, records = records_of(recipe)
     header = []
     if recipe.variables["landing"].get("options", {}).get("header") is False:
@@ -125,8 +125,8 @@ def land_spoilt_records(project: Project, recipe: Recipe, size: str) -> int:
     return len(lines)
 
 
-def insert_spoilt_rows(project: Project, recipe: Recipe, size: str) -> int:
-    """Rows of a topic with one column spoilt, or one field of the value, each at an offset of its own; how many are."""
+def insert_corrupted_rows(project: Project, recipe: Recipe, size: str) -> int:
+    """Rows of a topic with one column corrupted, or one field of the value, each at an offset of its own; how many are."""
     rows = [json.loads(record) for record in recipe.records]
     for row in rows:
         del row["offset"]
@@ -161,7 +161,7 @@ def test_recipes_over_spark_connect(tmp_path: Path) -> None:
 @pytest.mark.long(part="inputs")
 @pytest.mark.parametrize("seed", range(TIMES))
 @pytest.mark.parametrize("name", [recipe.name for recipe in RECIPES if recipe.format in ("json", "text")])
-def test_one_spoilt_record_in_the_first_run_changes_none_of_a_recipe(
+def test_one_corrupted_record_in_the_first_run_changes_none_of_a_recipe(
     project: Project, name: str, seed: int
 ) -> None:
     (recipe,) = (recipe for recipe in RECIPES if recipe.name == name)
@@ -171,7 +171,7 @@ def test_one_spoilt_record_in_the_first_run_changes_none_of_a_recipe(
     before = decoded(project)
 
     # The same landing place, and a new lake.
-    project.schema = f"{only}_spoilt"
+    project.schema = f"{only}_corrupted"
     chance = random.Random(f"{name} {seed}")
     variant = chance.choice(corrupted(chance.choice(records_of(recipe)[1])))
     path = project.landing / f"0-{next(iter(recipe.files))}"

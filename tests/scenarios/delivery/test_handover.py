@@ -232,7 +232,7 @@ def read(project: Project, *views: str) -> dict[str, list[Row]]:
 
 @pytest.fixture(scope="module")
 def worked(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Worked:
-    project = Project.in_folder(tmp_path_factory.mktemp("handing_on"), variables={"rulesets": RULESETS})
+    project = Project.in_folder(tmp_path_factory.mktemp("handover"), variables={"rulesets": RULESETS})
     project.add_inputs("deliveries", "actions")
     project.land("policies.json", [
         message(name, n, n, rule=name, body=f"{name} {n}", is_last=n == 3 and name != "at_once_ends")
