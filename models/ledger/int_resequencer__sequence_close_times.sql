@@ -88,7 +88,7 @@ stated as (
 
 final as (
 
-    -- One row per sequence and epoch. It completes when its last number is both known and released (final_us).
+    -- One row per sequence and epoch. final_us is when its last number is released.
     select
         *,
         {%- if uses('heartbeat') %}
@@ -114,13 +114,14 @@ final as (
         ) as final_us,
         case
             {%- if uses('delivery_tracking') %}
-            -- The sequence completes when its last delivery is settled. int_resequencer__sequence_ends finds that moment.
+            -- With acknowledgements, this is when the last delivery is settled (models/features/delivery_tracking/README.md).
             when delivers then delivery_state.completed_at.us
             {%- endif %}
             {%- if uses('hold') %}
             -- The ready messages of a held sequence are still to be released.
             when holds_whole and leaving_count > 0 then null
             {%- endif %}
+            -- The last number is both known and released.
             when threshold >= last.position and coalesce(final_us <= clock_us, true)
                 then greatest(last.known_at.us, final_us)
         end as completed_us,

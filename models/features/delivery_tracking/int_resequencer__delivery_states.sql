@@ -18,7 +18,7 @@ batch as (
 
 counted as (
 
-    -- One row per epoch of a sequence in this run.
+    -- One row per epoch of a sequence in this run. A completion counts once the clock has reached it, unless the epoch ended early.
     select
         courses.sequence_hash,
         courses.order_group,

@@ -64,7 +64,9 @@ timed as (
 
 completing as (
 
-    -- completed_at: when its last number is settled. next_opened_at: when a newer epoch opens.
+    -- completed_at: when the last number is known (by is_last or sequence_total), and the messages up to it are sent and settled.
+    -- Skipped numbers do not delay it. An unsettled message has the greatest possible moment, which makes it null.
+    -- `holds` has the failed messages that waited for a retry or an operator. next_opened_at: when a newer epoch opens.
     select
         * except (last, ready_up_to, sent_up_to, settled_up_to),
         case
@@ -91,7 +93,8 @@ completing as (
 
 ending as (
 
-    -- Finds the first event that ends the epoch before it completes. Session windows end by their own timeout.
+    -- Finds the first event that ends the epoch before it completes: an expiry, an operator's end or a terminating failure.
+    -- Such a failure and a partial release also win a tie. Session windows end by their own timeout.
     -- For a failure, release_position is that of the failed message, because later messages are not sent.
     select
         * except (silences, failure, next_opened_at),

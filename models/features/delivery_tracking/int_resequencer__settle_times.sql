@@ -82,7 +82,7 @@ reported as (
 
 settling as (
 
-    -- settled_at: when the message stops blocking others, according to its outcomes.
+    -- settled_at: when the message stops blocking others, according to its outcomes. The greatest possible moment means not yet.
     select
         * except (delivered_at, failures),
         case
