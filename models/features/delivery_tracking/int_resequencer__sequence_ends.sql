@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral', enabled=feature_enabled('delivery_tracking') or has_inputs()) }}
 
 {#-
-    Finds the earliest end of each epoch. Actions and expiry have their own moments. A last failure with on_failure: terminate takes
+    Finds when each epoch completes, or ends early. Actions and expiry have their own moments. A last failure with on_failure: terminate takes
     effect no earlier than its message was sent. An end does not affect the releases before it.
 -#}
 {%- set can_end = may_have_actions() or has_mode('expire_us') or has_mode('partial_us')
