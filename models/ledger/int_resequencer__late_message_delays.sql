@@ -1,6 +1,8 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Computes late_by_ms: the time from the release of the highest number released so far to the arrival of the late message. -#}
+-- sqlfluff misjudges the indent of a condition at the start of a `case`.
+-- noqa: disable=LT02
 with verdicts as (
 
     select * from {{ ref('int_resequencer__verdicts_with_gaps') }}
@@ -43,22 +45,22 @@ events as (
         {{ original_arrival() }} as original_arrival,
         coalesce(reason = 'late', false){% if uses('filled_numbers') %} and not was_gap_filled{% endif %} as is_late,
         case
-            {%- if uses('claims') %}
+            {% if uses('claims') %}
             when kind = 'claim' then arrival_moment
-            {%- endif %}
+            {% endif %}
             when reason = 'late' then arrival_moment
             when {{ occupies_number() }} then release_moment
         end as at,
         case
-            {%- if uses('claims') %}
+            {% if uses('claims') %}
             when kind = 'claim' and position is not null then struct(position, -arrival_moment.us as negated_release_us)
-            {%- endif %}
-            {%- if uses('session_windows') %}
+            {% endif %}
+            {% if uses('session_windows') %}
             when algorithm = 'sessions' and kind <> 'state' then null
-            {%- endif %}
-            {%- if uses('hold') %}
+            {% endif %}
+            {% if uses('hold') %}
             when kind = 'state' and holds_whole and extras.state.left_threshold is null then null
-            {%- endif %}
+            {% endif %}
             when reason = 'late' then null
             when kind = 'state' then struct(position, -extras.state.threshold_released_us as negated_release_us)
             when

@@ -20,28 +20,28 @@ with_kinds as (
     select
         *,
         concat(
-            {%- if uses('stand_ins') %}
+            {% if uses('stand_ins') %}
             -- A released message writes a stand-in for each missing number directly below it. `distance_below` needs them to come first.
             array_repeat('stand_in', if(is_released and stand_ins > 0, cast(stand_ins as int), 0)),
-            {%- endif %}
-            {%- if uses('session_windows') %}
+            {% endif %}
+            {% if uses('session_windows') %}
             -- An open session remembers the messages that have left it.
             if(session_end_us > (select batch.clock_us from batch) and (kind = 'left' or overflow = 'release'), array('left'), array()),
-            {%- endif %}
-            {%- if uses('claims') %}
+            {% endif %}
+            {% if uses('claims') %}
             -- A claim is stored until its time_to_live has passed.
             if(
                 kind = 'claim' and extras.claim.id <> '' and arrival_moment.us + ttl_us > (select batch.clock_us from batch),
                 array('claim'), array()
             ),
-            {%- endif %}
-            {%- if uses('unique_ids') %}
+            {% endif %}
+            {% if uses('unique_ids') %}
             if(extras.is_first_of_id, array('seen'), array()),
-            {%- endif %}
-            {%- if uses('filled_numbers') %}
+            {% endif %}
+            {% if uses('filled_numbers') %}
             -- A filled number is stored until its sequence has passed it. It then becomes a skipped range.
             if(is_unpassed_fill and state.closed_us is null, array('fill'), array()),
-            {%- endif %}
+            {% endif %}
             cast(array() as array<string>)
         ) as further_rows,
         case when writes_state then coalesce(ranges, array()) else array() end as gaps,
@@ -89,11 +89,11 @@ final as (
 
     select
         *,
-        {%- if uses('stand_ins') %}
+        {% if uses('stand_ins') %}
         -- How many numbers a stand-in lies below its message.
         case when row_kind = 'stand_in' then nth - size(gaps) + 1L end as distance_below,
         case when row_kind = 'stand_in' then {{ public_number(number_at('(position - distance_below)')) }} end as stood_in_number,
-        {%- endif %}
+        {% endif %}
         row_kind = 'message' as is_message,
         row_kind = 'message' and verdict = 'pending' as is_pending,
         row_kind in ('head', 'state', 'closed') as is_state,

@@ -24,17 +24,17 @@ measured as (
     -- is_in_line: the message is ready, and waits only for its release time.
     select /*+ shuffle_hash(late) */
         standing.*,
-        {%- if uses('filled_numbers') %}
+        {% if uses('filled_numbers') %}
         if(standing.was_gap_filled, null, late.late_by_ms) as late_by_ms,
-        {%- else %}
+        {% else %}
         late.late_by_ms,
-        {%- endif %}
-        {%- if uses('hold') %}
+        {% endif %}
+        {% if uses('hold') %}
         coalesce(standing.is_ready, false)
         and coalesce(not standing.holds_whole or standing.release_moment.us <= (select batch.clock_us from batch), false) as is_in_line,
-        {%- else %}
+        {% else %}
         coalesce(standing.is_ready, false) as is_in_line,
-        {%- endif %}
+        {% endif %}
         {{ "standing.algorithm in ('contiguous', 'linked')" if uses('other_algorithms') else 'true' }} as has_predecessors
     from standing
     left join late
@@ -53,9 +53,9 @@ waiting as (
     select
         * except (reason),
         case
-            {%- if uses('delivery_tracking') %}
+            {% if uses('delivery_tracking') %}
             when delivery_block_reason is not null then reason
-            {%- endif %}
+            {% endif %}
             when verdict <> 'pending' or reason <> 'baking' or is_in_line then reason
             when state.suspends_us <= (select batch.clock_us from batch) then 'suspended'
             when has_predecessors and coalesce(state.left_threshold, begins_at) is not null then 'waiting_for_predecessor'
@@ -74,17 +74,17 @@ final as (
         and (coalesce(state.left_threshold, begins_at) is not null or reason = 'suspended') as is_blocked,
         case
             when not is_orderable or verdict <> 'failure' then message.rejection_detail
-            {%- if uses('early_ends') %}
+            {% if uses('early_ends') %}
             when reason = 'expired'
                 then concat(
                     'the sequence ',
                     case ended_by when 'expiration' then 'expired' when 'restart' then 'restarted' else 'was terminated' end,
                     ' at ', {{ utc_text('timestamp_micros(ended_us)') }}
                 )
-            {%- endif %}
-            {%- if uses('drops') %}
+            {% endif %}
+            {% if uses('drops') %}
             when reason = 'dropped' then 'an operator has dropped it'
-            {%- endif %}
+            {% endif %}
             when reason = 'last_conflict' and {{ is_contradictory() }} then 'is_last and sequence_total disagree about the last number'
             when reason = 'last_conflict' then concat('the last number is ', last_text, ', announced first')
         end as detail

@@ -9,9 +9,9 @@ with verdicts as (
     select
         *,
         writes_state
-        {%- if uses('stand_ins') %}
+        {% if uses('stand_ins') %}
         or stand_ins > 0
-        {%- endif %}
+        {% endif %}
         or kind <> 'message' or verdict in ('pending', 'failure') as needs_state
     from {{ ref('int_resequencer__verdicts_with_gaps') }}
 
@@ -27,16 +27,16 @@ final as (
 
     select /*+ shuffle_hash(sequences) */
         verdicts.*,
-        {%- if uses('claims') %}
+        {% if uses('claims') %}
         sequences.ttl_us,
-        {%- endif %}
-        {%- if uses('filled_numbers') %}
+        {% endif %}
+        {% if uses('filled_numbers') %}
         sequences.came_after_all as came_now,
-        {%- endif %}
-        {%- if uses('ranked_keys') %}
+        {% endif %}
+        {% if uses('ranked_keys') %}
         case when sequences.is_ranked then sequences.top.key_value end as threshold_value,
         case when sequences.is_ranked then coalesce(sequences.last_key_value, sequences.before_last_key_value) end as last_value,
-        {%- endif %}
+        {% endif %}
         sequences.state,
         sequences.ranges,
         sequences.has_changed,
