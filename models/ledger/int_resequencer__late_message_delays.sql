@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Computes late_by_ms: the time from the release of the highest number released so far to the arrival of the late message. -#}
--- sqlfluff misjudges the indent of a condition at the start of a `case`.
+-- The linter misjudges the indent of a condition at the start of a `case`.
 -- noqa: disable=LT02
 with verdicts as (
 

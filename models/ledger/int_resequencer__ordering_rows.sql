@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#- The columns of the ledger's rows. docs/customizing.md shows how to add one. -#}
--- sqlfluff misjudges the indent of a condition in a set block.
+-- The linter misjudges the indent of a condition in a set block.
 -- noqa: disable=LT02
 with row_kinds as (
 

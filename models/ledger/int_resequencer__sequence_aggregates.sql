@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Aggregates the entries of this batch per sequence and epoch. -#}
--- sqlfluff misjudges the indent of a condition at the start of a `case`.
+-- The linter misjudges the indent of a condition at the start of a `case`.
 -- noqa: disable=LT02
 with verdicts as (
 

@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Whether each sequence has closed by the end of this batch, and when. -#}
--- sqlfluff misjudges the indent of a condition at the start of a `case`.
+-- The linter misjudges the indent of a condition at the start of a `case`.
 -- noqa: disable=LT02
 with counted as (
 

@@ -1,7 +1,7 @@
 {{ config(materialized='ephemeral') }}
 
 {#- Builds the state of each sequence after this batch. The next batch starts from it. -#}
--- sqlfluff misjudges the indent of a condition in a set block.
+-- The linter misjudges the indent of a condition in a set block.
 -- noqa: disable=LT02
 with closing as (
 
