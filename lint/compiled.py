@@ -53,7 +53,7 @@ NOT_YET: dict[str, frozenset[str]] = {
     "int_resequencer__resend_requests": frozenset({"AL03", "RF02"}),
     "int_resequencer__routed": frozenset({"RF02"}),
     # The ledger's test one_verdict_per_arrival: sqlfluff mistakes a subquery in a condition for a join.
-    "one_verdict_per_arrival_resequ_0f8bf26c492538851c998f4c05c7cfd5": frozenset({"AL04", "RF02"}),
+    "one_verdict_per_arrival_resequencer__ledger": frozenset({"AL04", "RF02"}),
 }
 
 # dbt's built-in tests are nearly half of the compiled files, and all have the same text.
