@@ -15,7 +15,7 @@ COMMON: dict[str, Any] = {
     "retain": "1d", "tidy_every": 2, "producer": "body", "progress_after": "1s",
 }  # fmt: skip
 OF_RULESETS = COMMON | {
-    "rulesets": [{"name": "all", "bake_time": "1s", "start": 5, "step": 5}], "advice_slice": "1h",
+    "rulesets": [{"name": "all", "bake_time": "1s", "start": 5, "step": 5}], "blocked_after": "5m", "advice_slice": "1h",
     "policies": [{"name": "slow", "bake_time": "1m"}], "what_if_from": "2026-01-01", "what_if_to": "2026-01-02", "sequence_class": "body",
 }  # fmt: skip
 OF_SUBSCRIPTIONS = COMMON | {
