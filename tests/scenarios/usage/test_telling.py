@@ -105,7 +105,7 @@ def test_why_knows_messages_of_no_ordered_subscription(
     routing = ("+resequencer__find_subscriptions", "+resequencer__routing_failure", "+resequencer__ledger")
     with project.captured_logs() as lines:
         project.run("--select", *routing, as_of=f"{AT}01:00Z")
-    assert "resequencer: The commonest reason in resequencer__routing_failure is no_subscription" in lines
+    assert "resequencer: The commonest reason in resequencer__routing_failure is no_match" in lines
     assert warnings(project) == {"no_new_failures": 1}
     for id, parts in {
         "m1": ["): routed to ", "to orders", "into its suspended queue"],
