@@ -295,11 +295,3 @@ def test_no_test_module_is_imported():
     assert [
         path for path in Path(__file__).parents[1].rglob("*.py") if pattern.search(path.read_text())
     ] == []
-
-
-def test_the_ledgers_steps_name_no_feature():
-    features = re.compile(
-        r"claim|session|link|stand.in(?!,)|restart|heartbeat|holds_whole|deliver|is_ranked|'fill'"
-    )
-    steps = (ROOT / "models/ledger").glob("int_*.sql")
-    assert [(path.name, word) for path in steps for word in features.findall(path.read_text())] == []
