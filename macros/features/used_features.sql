@@ -1,7 +1,8 @@
 {% macro used_features() -%}
     {#- Which features the settings use: {feature: boolean}. dbt asks while it parses, so this reads no table. -#}
     {#-
-        The last group is shared by several features. filled_numbers: an operator or a partial release can give up missing numbers.
+        Some entries name rules that several features share.
+        filled_numbers: an operator or a partial release can give up missing numbers.
         early_ends: a sequence can expire, restart or be terminated.
     -#}
     {%- set groups = (order_groups() if execute else _order_groups_of_vars()).values() | list -%}
