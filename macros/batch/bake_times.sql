@@ -5,49 +5,51 @@
         while the ledger compiles, and the batch records it.
     -#}
     {%- set advice = _advice_relation(ledger) if ledger and has_mode('auto') else none -%}
-    {%- set advised = _longest_advice_by_group(advice) if advice is not none else {} -%}
+    {%- set advised = _advice_by_group(advice) if advice is not none else {} -%}
 
     {%- set bake_times = {} -%}
     {%- for name, group in order_groups().items() if group.auto -%}
         {%- set before = last.get('order_groups', {}).get(name) -%}
-        {%- do bake_times.update({name: next_bake_time(group.auto, before, advised.get(name))}) -%}
+        {%- do bake_times.update({name: next_bake_time(group.auto, before, **advised.get(name, {}))}) -%}
     {%- endfor -%}
     {%- do context.update({'_resequencer_bake_times': bake_times}) -%}
 {%- endmacro %}
 
-{% macro _longest_advice_by_group(advice) -%}
-    {#- The longest advice for any ruleset of each order group: {name: microseconds}. -#}
-    {%- set query -%}
-        select ruleset, cast(advised_ms as string)
-        from {{ advice }}
-        where advised_ms is not null
-    {%- endset -%}
-
+{% macro _advice_by_group(advice) -%}
+    {#- The longest advice for any ruleset of each order group: {name: {advised_us, has_too_few_outages}}. -#}
     {%- set rulesets = settings().rulesets -%}
     {%- set group_of = dict(zip(rulesets | map(attribute='name'), rulesets | map(attribute='order_group'))) -%}
-    {%- set longest = {} -%}
-    {%- for ruleset, advised_ms in run_query(query).rows -%}
-        {%- set name = group_of.get(ruleset) -%}
-        {%- do longest.update({name: [longest.get(name, 0), (advised_ms | int) * 1000] | max}) -%}
+
+    {#- Whole rows are read, because advice that was stored before 0.5.0 has no has_too_few_outages. -#}
+    {%- set groups = {} -%}
+    {%- for row in run_query('select to_json(struct(*)) from ' ~ advice).rows -%}
+        {%- set ruleset = fromjson(row[0]) -%}
+        {%- set group = groups.setdefault(group_of.get(ruleset.ruleset), {}) -%}
+        {%- if 'advised_ms' in ruleset -%}
+            {%- do group.update({'advised_us': [group.get('advised_us', 0), ruleset.advised_ms * 1000] | max}) -%}
+        {%- elif ruleset.get('has_too_few_outages') -%}
+            {%- do group.update({'has_too_few_outages': true}) -%}
+        {%- endif -%}
     {%- endfor -%}
-    {%- do return(longest) -%}
+    {%- do return(groups) -%}
 {%- endmacro %}
 
-{% macro next_bake_time(auto, before, advised_us) -%}
+{% macro next_bake_time(auto, before, advised_us=none, has_too_few_outages=false) -%}
     {#-
         The bake time of the next batch: {bake_us, batches_below, is_advised}, in microseconds. The first advice is
         adopted at once, because the initial value is only a guess; is_advised records that. After that, the bake time
         is raised at once if the advice is more than 5 % higher, because late messages are costly. It is lowered only if
         the advice was more than 25 % lower for three batches in a row (counted by batches_below), so that one calm hour
         does not lower it.
-          auto        the bounds and the initial value
-          before      the order group as the last batch recorded it; none in the first batch
-          advised_us  the advice; none if there is too little data
+          auto                 the bounds and the initial value
+          before               the order group as the last batch recorded it; none in the first batch
+          advised_us           the advice; none if there is too little data
+          has_too_few_outages  whether a ruleset of the group has too few outages; the others may then only raise it
     -#}
     {%- set before = before or {} -%}
     {%- set current = [[before.get('bake_us') or auto.initial_us, auto.from_us] | max, auto.to_us] | min -%}
     {%- set was_advised = before.get('is_advised') or false -%}
-    {%- if advised_us is none -%}
+    {%- if advised_us is none or (has_too_few_outages and advised_us < current) -%}
         {%- do return({'bake_us': current, 'batches_below': 0, 'is_advised': was_advised}) -%}
     {%- endif -%}
 

@@ -50,3 +50,7 @@ models:
         description: 'Their share, 0 to 1.'
       - name: is_covered
         description: Whether late_rate is between lower_late_rate and upper_late_rate.
+      - name: outage_count
+        description: Outages in the history behind the current advice. Null with fewer than 8 slices, and for advice by cost.
+      - name: has_too_few_outages
+        description: Whether there is no current advice because it would rest on one or two outages.

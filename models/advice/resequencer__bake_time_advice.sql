@@ -41,7 +41,9 @@ final as (
         advice.upper_late_rate,
         advice.slice_ms,
         rulesets.order_group,
-        coalesce(lateness.landed_late_count, 0) as landed_late_count
+        coalesce(lateness.landed_late_count, 0) as landed_late_count,
+        advice.outage_count,
+        coalesce(advice.has_too_few_outages, false) as has_too_few_outages
     from rulesets
     left join advice on rulesets.ruleset = advice.ruleset
     left join lateness on rulesets.ruleset = lateness.ruleset

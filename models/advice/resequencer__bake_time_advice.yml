@@ -78,3 +78,9 @@ models:
           file loading.
         data_tests:
           - not_null: {config: *unless_lean}
+      - name: outage_count
+        data_type: bigint
+        description: Outages in the history behind the current advice. Null with fewer than 8 slices, and for advice by cost.
+      - name: has_too_few_outages
+        data_type: boolean
+        description: Whether there is no current advice because it would rest on one or two outages.

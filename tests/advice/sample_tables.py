@@ -160,7 +160,7 @@ def twenty() -> tuple[Tables, Origin]:
         return pd.concat([of_one.assign(ruleset=ruleset) for ruleset in names], ignore_index=True)
 
     advice, asked = copied("advice"), copied("asked")
-    set_now = {name: 80 if number > 5 else 32 * number for name, number in names.items()}
+    set_now = {name: 130 if number > 5 else 32 * number for name, number in names.items()}
     asked["bake_us"] = [1e6 * seconds for seconds in set_now.values()]
     advice.loc[
         19, ["advised_ms", "lower_ms", "upper_ms", "predicted_late_rate", "predicted_mean_wait_ms"]

@@ -272,7 +272,7 @@ def test_drift_is_rarely_flagged_where_there_is_none() -> None:
     assert sum(map(has_drifted, bursts)) <= 8
 
 
-@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind != "drifting"])
+@pytest.mark.parametrize("kind", ["exponential", "heavy_tailed", "bursty", "daily_cycle"])
 def test_what_stays_as_it_is_is_rarely_flagged(kind: str) -> None:
     # Slices of an hour and of six: days lie across blocks, and within them.
     histories = [

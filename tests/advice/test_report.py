@@ -57,10 +57,11 @@ def written() -> str:
 def test_what_to_do_comes_first(written: str) -> None:
     said = said_in(written[written.index("<main>") :])
     assert said.strip().startswith(
-        "What to do Set bake_time: 80s for ruleset orders: at most 2 % late, with 95 % confidence."
-        " Advised, from the lateness of 72,009 messages: 1.33 min (likely range of the ideal bake time: 1.19 min to 1.37 min)."
-        " Expected, with more weight on recent history: 1.82 % late, a mean wait of 4.06 s, and at most 7 messages held at once."
-        " With the current bake time (32 s), 5.1 % of all messages so far would have been late, with a mean wait of 2.45 s."
+        "What to do Set bake_time: 130s for ruleset orders: at most 2 % late, with 95 % confidence."
+        " Advised, from the lateness of 72,009 messages: 2.08 min (likely range of the ideal bake time: 1.33 min to 2.39 min)."
+        " Expected, with more weight on recent history: 1.34 % late, a mean wait of 5.41 s, and at most 13 messages held at once."
+        " The history has 6 outages. The advice allows for a worse one."
+        " With the current bake time (32 s), 5.71 % of all messages so far would have been late, with a mean wait of 2.58 s."
         " 1,204 messages landed after a run's clock had passed their arrival time, as in a backfill."
         " Their lateness reflects how files were loaded, so the advice and the curves leave them out."
         " Set bake_time: 390s for ruleset ticks & <quotes>: at most 1 % late, with 95 % confidence."
@@ -103,14 +104,14 @@ def test_the_settings_to_copy_are_the_ones_there_with_other_bake_times(written: 
     before = {entry["name"]: entry for entry in origin().rulesets}
     assert [entry["name"] for entry in rulesets] == list(before)
     assert rulesets[0] == before["new"]
-    assert rulesets[1] == before["orders"] | {"bake_time": "80s"}
+    assert rulesets[1] == before["orders"] | {"bake_time": "130s"}
     assert rulesets[2] == before["ticks & <quotes>"] | {"bake_time": "390s"}
     assert "Copy this under vars: in dbt_project.yml, replacing the setting of the same name: " in said_in(
         written
     )
     # Where nobody knows how rulesets are written down, there are those to be changed.
     unknown = written_of(only("advice", "asked"), Origin("embedded", "resequencer", {}))
-    assert "- {name: orders, bake_time: 80s}  # was 32 s" in unknown
+    assert "- {name: orders, bake_time: 130s}  # was 32 s" in unknown
     assert "name: new" not in unknown
 
 
@@ -255,8 +256,8 @@ def test_a_picture_says_what_is_seen(written: str) -> None:
     labels = [html.unescape(label) for label in re.findall(r'role="img" aria-label="([^"]+)"', written)]
     assert len(labels) == len(set(labels)) == 10
     of_orders = next(label for label in labels if label.startswith("Two curves over the bake time of orders"))
-    assert "falls from 10.1 % to 0 %" in of_orders
-    assert "Set now: 32 s: 5.1 % late, 2.45 s mean wait." in of_orders
+    assert "falls from 10.7 % to 0.00139 %" in of_orders
+    assert "Set now: 32 s: 5.71 % late, 2.58 s mean wait." in of_orders
     assert any(re.search(r"late 1,476, most in the 6 hours from 2025-03-\d\d", label) for label in labels)
     # Every one has figures in it.
     assert all(re.search(r"\d", label) for label in labels)
@@ -302,7 +303,7 @@ def test_advice_by_cost_has_no_backtest() -> None:
 def test_a_backtest_has_a_total_against_its_target(written: str) -> None:
     said = said_in(written)
     assert (
-        "In all, 1.58 % of 62,355 messages would have been late, with a target of 2 %: the target was met."
+        "In all, 1.56 % of 43,292 messages would have been late, with a target of 2 %: the target was met."
         in said
     )
     assert (
@@ -312,13 +313,10 @@ def test_a_backtest_has_a_total_against_its_target(written: str) -> None:
 
 
 def test_what_other_bake_times_would_cost_is_read_off(written: str) -> None:
-    assert "20s 6.69 % 1.68 s" in said_in(written.replace("</td>", " </td>"))
-    for row in ("32s 5.1 % 2.45 s set now", "75s 2.3 % 3.97 s the lower bound of the advice (1.19 min)"):
+    assert "20s 7.33 % 1.76 s" in said_in(written.replace("</td>", " </td>"))
+    for row in ("32s 5.71 % 2.58 s set now", "80s 2.68 % 4.38 s the lower bound of the advice (1.33 min)"):
         assert row in said_in(written.replace("</td>", " </td>"))
-    # On the line between two dots more are late there than may be, and than advice expects.
-    assert "80s 2.15 % 4.06 s as advised: 1.82 % predicted from observed lateness" in said_in(
-        written.replace("</td>", " </td>")
-    )
+    assert "130s 1.29 % 5.5 s as advised" in said_in(written.replace("</td>", " </td>"))
     said = said_in(written)
     tables = said.count("Bake times for ")
     assert tables == said.count("from the lateness itself, and gives recent history more weight.") == 2
@@ -377,6 +375,9 @@ def test_where_the_line_meets_the_target_no_reason_is_given() -> None:
     assert _why_not_as_read(pd.Series({"target_late_rate": 0.02}), np.nan) == ""
     tail = {"target_late_rate": 0.001, "basis": "fitted_tail", "predicted_late_rate": 0.0005}
     assert _why_not_as_read(pd.Series(tail), 0.002).startswith(": 0.05 % predicted from a fitted tail")
+    assert _why_not_as_read(pd.Series(tail | {"basis": "empirical"}), 0.002).endswith(
+        "from observed lateness"
+    )
 
 
 def test_what_happened_is_told_by_reason(written: str) -> None:
@@ -409,9 +410,9 @@ def test_rulesets_are_folded_where_there_are_many(written: str) -> None:
     assert many.count('<details class="ruleset"') == 20
     assert not re.search(r'<details class="ruleset"[^>]* open>', many)
     said = said_in(many.replace("</h3>", "</h3> "))
-    assert "device-02 set 80s (now 1.07 min)" in said
-    assert "Keep the bake time of device-03 (96s), device-06 (80s)" in said
-    assert "follows the advice automatically for device-16 (now 1.33 min)" in said
+    assert "device-02 set 130s (now 1.07 min)" in said
+    assert "Keep the bake time of device-04 (128s), device-05 (160s), device-06 (130s)" in said
+    assert "follows the advice automatically for device-16 (now 2.17 min)" in said
     assert_ids_are_unique(many)
 
 
@@ -855,7 +856,9 @@ def test_lateness_and_slices_of_the_warehouse_are_those_of_the_page() -> None:
     assert tables.lateness.values.tolist() == [["orders", 5, 7]]
     assert tables.advised_at == BEGIN
     assert tables.backtest is not None
-    assert list(tables.backtest["slice_start"]) == list(pd.to_datetime(sample.backtest["slice_start"]))
+    assert list(tables.backtest["slice_start"]) == list(
+        pd.to_datetime(sample.backtest.dropna(subset="advised_ms")["slice_start"])
+    )
     assert "within its 95" in written_of(tables)
 
 

@@ -256,8 +256,8 @@ def test_it_can_be_read_by_everyone(
 def test_the_first_thing_seen_is_what_to_do(browser: Browser, site: Path) -> None:
     with opened(browser, site / "sample.html", 1280) as page:
         for said in (
-            page.get_by_text("Set bake_time: 80s for ruleset orders"),
-            page.get_by_text("- {name: orders, bake_time: 80s"),
+            page.get_by_text("Set bake_time: 130s for ruleset orders"),
+            page.get_by_text("- {name: orders, bake_time: 130s"),
         ):
             box = said.first.bounding_box()
             assert box is not None

@@ -13,6 +13,7 @@ from scipy import stats
 from resequencer.advice import late_rate
 from resequencer.advice.history import Floats, Integers, LatenessHistory, bin_end_ms, bin_start_ms
 from resequencer.advice.late_rate import LateRate, recency_weights
+from resequencer.advice.outages import FEWEST_OUTAGES, HARMLESS, Outages, find_outages
 from resequencer.advice.tail import Tail, fit_tail
 
 Basis = Literal["empirical", "fitted_tail", "too_little_data"]
@@ -50,6 +51,11 @@ class Settings:
         if not self.forget_factors or not all(0 < factor <= 1 for factor in self.forget_factors):
             raise ValueError(f"forget_factors must be above 0 and at most 1, not {self.forget_factors!r}")
 
+    @property
+    def two_sided(self) -> float:
+        """The one-sided confidence of each end of an interval."""
+        return (1 + self.interval) / 2
+
 
 @dataclass(frozen=True)
 class Advice:
@@ -73,6 +79,10 @@ class Advice:
     """The number of messages that the advice is based on."""
     forget_factor: float
     """The forget factor that was used."""
+    outage_count: int | None = None
+    """Outages in the history. None with too few slices, and for advice by cost."""
+    has_too_few_outages: bool = False
+    """Whether there is no advice because it would rest on too few outages."""
 
 
 class Estimates:
@@ -129,8 +139,8 @@ class Estimates:
         picked = chance.integers(1, len(self.tail.shape), late_rate.DRAWS)
         return np.append(0, picked)
 
-    def first_within(self, confidence: float, lower: bool = False) -> tuple[int, LateRate] | None:
-        """Find the first bake time whose bound meets the target. Return its position and late rate.
+    def first_within_ms(self, confidence: float, lower: bool = False) -> int | None:
+        """The first bake time whose bound meets the target, or None.
 
         Args:
             confidence: the confidence of the bound.
@@ -144,7 +154,7 @@ class Estimates:
         rates = self.rates(between)
         first = self._first_below(rates, confidence, lower)
         assert first is not None
-        return int(between[first]), rates.at(first)
+        return int(self.history.bake_times_ms[between[first]])
 
     def _first_below(self, rates: LateRate, confidence: float, lower: bool) -> int | None:
         bound = rates.lower_bound(confidence) if lower else rates.upper_bound(confidence)
@@ -175,33 +185,64 @@ def advise(history: LatenessHistory, forget_factor: float, settings: Settings, a
     if history.slice_count < FEWEST_SLICES:
         return nothing
     estimates = Estimates(history, forget_factor, settings)
-    two_sided = (1 + settings.interval) / 2
-    seen = estimates.first_within(settings.confidence)
-    lowest = estimates.first_within(two_sided, lower=True)
-    highest = estimates.first_within(two_sided)
-    # The target may be met anywhere within the bin that ends there.
-    lower_ms = int(history.bake_times_ms[max(lowest[0] - 1, 0)]) if lowest else None
-    if seen is not None:
-        column, rate = seen
-        late = history.late[:, column]
-        draws = late_rate.next_slice(rate, None, late, history.messages, estimates.weights, settings.seed)
-        low, high = late_rate.interval(draws, alpha)
-        upper_ms = int(history.bake_times_ms[highest[0]]) if highest else None
-        advised_ms = int(history.bake_times_ms[column])
-        return replace(
-            nothing,
-            basis="empirical",
-            advised_ms=advised_ms,
-            lower_ms=lower_ms,
-            upper_ms=upper_ms,
-            predicted_late_rate=float(rate.rate[0]),
-            lower_late_rate=low,
-            upper_late_rate=high,
-        )
-    return _by_tail(estimates, nothing, two_sided, alpha)
+    outages = find_outages(history, settings.target_late_rate)
+    if outages is not None:
+        return _with_outages(estimates, outages, replace(nothing, outage_count=outages.count), alpha)
+    return _without_outages(estimates, replace(nothing, outage_count=0), alpha)
 
 
-def _by_tail(estimates: Estimates, nothing: Advice, two_sided: float, alpha: float) -> Advice:
+def _without_outages(estimates: Estimates, nothing: Advice, alpha: float) -> Advice:
+    history, settings = estimates.history, estimates.settings
+    advised_ms = estimates.first_within_ms(settings.confidence)
+    if advised_ms is None:
+        return _by_tail(estimates, nothing, alpha)
+    lowest_ms = estimates.first_within_ms(settings.two_sided, lower=True)
+    return replace(
+        _empirical(estimates, nothing, advised_ms, estimates.rates(history.column_at(advised_ms)), alpha),
+        # The target may be met anywhere within the bin that ends there.
+        lower_ms=int(history.bake_times_ms[history.column_at(lowest_ms - 1)]) if lowest_ms else None,
+        upper_ms=estimates.first_within_ms(settings.two_sided),
+    )
+
+
+def _with_outages(estimates: Estimates, outages: Outages, nothing: Advice, alpha: float) -> Advice:
+    history, settings = estimates.history, estimates.settings
+    target, bake_times_ms = settings.target_late_rate, history.bake_times_ms
+    calm = Estimates(outages.calm, estimates.forget_factor, settings)
+    rates = outages.added_to(calm.rates(np.arange(len(bake_times_ms))))
+    advised_ms = outages.safe_bake_time_ms(rates, target, settings.confidence)
+    ideal_ms = bake_times_ms[np.argmax(rates.rate <= target)]
+    are_few = outages.count < FEWEST_OUTAGES
+    if advised_ms is None or (are_few and advised_ms > HARMLESS * ideal_ms):
+        return replace(nothing, has_too_few_outages=are_few)
+    lowest = int(np.argmax(rates.lower_bound(settings.two_sided) <= target))
+    return replace(
+        _empirical(estimates, nothing, advised_ms, rates.at(history.column_at(advised_ms)), alpha),
+        lower_ms=int(bake_times_ms[max(lowest - 1, 0)]),
+        upper_ms=outages.safe_bake_time_ms(rates, target, settings.two_sided),
+    )
+
+
+def _empirical(
+    estimates: Estimates, nothing: Advice, advised_ms: int, rate: LateRate, alpha: float
+) -> Advice:
+    """Advise a bake time that has this observed late rate, and predict the next slice."""
+    history, seed = estimates.history, estimates.settings.seed
+    draws = late_rate.next_slice(
+        rate, None, history.late_at(advised_ms), history.messages, estimates.weights, seed
+    )
+    low, high = late_rate.interval(draws, alpha)
+    return replace(
+        nothing,
+        basis="empirical",
+        advised_ms=advised_ms,
+        predicted_late_rate=float(rate.rate[0]),
+        lower_late_rate=low,
+        upper_late_rate=high,
+    )
+
+
+def _by_tail(estimates: Estimates, nothing: Advice, alpha: float) -> Advice:
     tail, settings = estimates.tail, estimates.settings
     if tail is None:
         return nothing
@@ -218,7 +259,7 @@ def _by_tail(estimates: Estimates, nothing: Advice, two_sided: float, alpha: flo
         at, beyond[1:], late, estimates.history.messages, estimates.weights, settings.seed
     )
     low, high = late_rate.interval(draws, alpha)
-    lowest, highest = np.quantile(bake_times[1:], [1 - two_sided, two_sided])
+    lowest, highest = np.quantile(bake_times[1:], [1 - settings.two_sided, settings.two_sided])
     return replace(
         nothing,
         basis="fitted_tail",

@@ -1,6 +1,6 @@
-"""Check the coverage of the intervals by backtesting on generated arrivals.
+"""Check the advice and its intervals by backtesting on generated arrivals.
 
-`python -m resequencer.advice.calibration` prints the table in docs/advice.md. It takes ten minutes.
+`python -m resequencer.advice.calibration` prints the table in docs/advice.md.
 """
 
 from __future__ import annotations
@@ -8,36 +8,22 @@ from __future__ import annotations
 import argparse
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 import numpy as np
 import pandas as pd
 
 from resequencer.advice.backtest import backtest
-from resequencer.advice.bake_time import Settings
-from resequencer.advice.drift import has_drifted
+from resequencer.advice.bake_time import Estimates, Settings
 from resequencer.advice.generators import DAY_MS, HOUR_MS, KINDS, Traffic, generate
-from resequencer.advice.history import Floats, LatenessHistory, slice_counts
+from resequencer.advice.history import LatenessHistory, slice_counts
 
 WITHOUT_LONG_RUN = ("drifting",)
 """Kinds of arrivals that have no long-run late rate."""
 
-COLUMNS = (
-    "arrivals",
-    "slice_hours",
-    "target_late_rate",
-    "slice_count",
-    "advised_count",
-    "tail_count",
-    "coverage",
-    "above_share",
-    "mean_predicted",
-    "mean_late_rate",
-    "mean_width",
-    "met_share",
-    "drift_share",
-)
-"""The columns of a calibration. `summary` describes them."""
+_PART_DAYS, _LONG_RUN_SEED = 200, 1_000_000
+"""The long run is generated in parts of this length, from seeds that no backtested history uses."""
 
 
 @dataclass(frozen=True)
@@ -52,8 +38,10 @@ class Plan:
     """Length of a slice."""
     target_late_rate: float = 0.01
     """The target of the advice."""
-    long_run_days: int = 400
-    """The length of the history from which the long-run late rate is counted."""
+    long_run_days: int = 10_000
+    """The days from which the long-run late rate is counted. Long outages are rare, so it takes many."""
+    first_seed: int = 0
+    """The seed of the first history."""
 
 
 def history_of(kind: str, days: int, slice_hours: int, seed: int) -> LatenessHistory:
@@ -66,27 +54,28 @@ def history_of(kind: str, days: int, slice_hours: int, seed: int) -> LatenessHis
 def calibrate(kind: str, plan: Plan) -> dict[str, Any]:
     """Generate, backtest and summarise one kind of arrivals. Return a row as described in `summary`."""
     settings = Settings(target_late_rate=plan.target_late_rate)
-    frames, drifts = [], []
-    for seed in range(plan.seeds):
+    frames = []
+    for seed in range(plan.first_seed, plan.first_seed + plan.seeds):
         history = history_of(kind, plan.days, plan.slice_hours, seed)
         frames.append(backtest(history, settings)[0])
-        drifts.append(has_drifted(history))
     backtested = pd.concat(frames, ignore_index=True)
     row = summary(kind, plan.slice_hours, backtested)
-    row["drift_share"] = float(np.mean(drifts))
     if kind not in WITHOUT_LONG_RUN and plan.long_run_days:
-        # No backtested history uses this seed.
-        late = generate(kind, Traffic(plan.long_run_days * DAY_MS), 1_000_000)["lateness_ms"].to_numpy()
-        row["met_share"] = _met_share(backtested, np.sort(late), plan.target_late_rate)
+        advised_ms = backtested["advised_ms"].dropna().to_numpy(dtype=np.float64)
+        best_ms = Estimates(_long_run(kind, plan.long_run_days), 1.0, settings).first_met_ms
+        if len(advised_ms):
+            row["met_share"] = float(np.mean(advised_ms >= best_ms))
+            row["ratio_to_best"] = float(np.median(advised_ms) / best_ms)
     return row
 
 
-def _met_share(backtested: pd.DataFrame, lateness: Floats, target: float) -> float | None:
-    bake_times = backtested["advised_ms"].dropna().to_numpy(dtype=np.float64)
-    if not len(bake_times):
-        return None
-    late = len(lateness) - np.searchsorted(lateness, bake_times, side="left")
-    return float((late / len(lateness) <= target).mean())
+@cache
+def _long_run(kind: str, days: int) -> LatenessHistory:
+    parts = (
+        generate(kind, Traffic(_PART_DAYS * DAY_MS), _LONG_RUN_SEED + day)
+        for day in range(0, days, _PART_DAYS)
+    )
+    return LatenessHistory.from_frame(pd.concat(slice_counts(part, days * DAY_MS) for part in parts))
 
 
 def summary(name: str, slice_hours: float, backtested: pd.DataFrame) -> dict[str, Any]:
@@ -103,8 +92,8 @@ def summary(name: str, slice_hours: float, backtested: pd.DataFrame) -> dict[str
         by a fitted tail). The advised slices give `coverage` (share whose late rate was in the interval),
         `above_share` (share whose late rate was above it), `mean_predicted` and `mean_late_rate` (predicted
         and actual late rate), `mean_width` (of the interval). `calibrate` adds `met_share` (share
-        of the advised bake times that meet the target in the long run) and `drift_share` (share of the
-        histories that are flagged as drifting).
+        of the advised bake times that meet the target in the long run) and `ratio_to_best` (their median,
+        divided by the shortest that does).
     """
     advised = backtested[backtested["advised_ms"].notna()]
     width = (advised["upper_late_rate"] - advised["lower_late_rate"]).astype("float64")
@@ -122,25 +111,24 @@ def summary(name: str, slice_hours: float, backtested: pd.DataFrame) -> dict[str
         "mean_late_rate": float(advised["late_rate"].astype("float64").mean()),
         "mean_width": float(width.mean()),
         "met_share": None,
-        "drift_share": None,
+        "ratio_to_best": None,
     }
 
 
 def markdown(rows: Sequence[dict[str, Any]]) -> str:
     """Write rows of `summary` as a table."""
     lines = [
-        "| arrivals | slice | target | slices | advised | by tail | in the interval | above it | predicted"
-        " | happened | mean width | target met | drift |",
-        "|---|---|---|---|---|---|---|---|---|---|---|---|---|",
+        "| arrivals | target | target met | ratio to best | no advice | in the interval"
+        " | predicted | happened |",
+        "|---|---|---|---|---|---|---|---|",
     ]
     for row in rows:
-        met = "–" if row["met_share"] is None else f"{row['met_share']:.0%}"
-        drift = "–" if row["drift_share"] is None else f"{row['drift_share']:.0%}"
+        met = "–" if row["met_share"] is None else f"{row['met_share']:.1%}"
+        ratio = "–" if row["ratio_to_best"] is None else f"{row['ratio_to_best']:.2f}"
+        without = f"{1 - row['advised_count'] / row['slice_count']:.1%}" if row["slice_count"] else "–"
         lines.append(
-            f"| {row['arrivals']} | {row['slice_hours']:g} h | {row['target_late_rate']:.2%}"
-            f" | {row['slice_count']:,} | {row['advised_count']:,} | {row['tail_count']:,}"
-            f" | {row['coverage']:.1%} | {row['above_share']:.1%} | {row['mean_predicted']:.3%}"
-            f" | {row['mean_late_rate']:.3%} | {row['mean_width']:.2%} | {met} | {drift} |"
+            f"| `{row['arrivals']}` | {row['target_late_rate']:.2%} | {met} | {ratio} | {without}"
+            f" | {row['coverage']:.1%} | {row['mean_predicted']:.3%} | {row['mean_late_rate']:.3%} |"
         )
     return "\n".join(lines)
 
@@ -148,7 +136,8 @@ def markdown(rows: Sequence[dict[str, Any]]) -> str:
 def main(arguments: Sequence[str] | None = None) -> int:
     """Print the calibration of all kinds of arrivals."""
     parser = argparse.ArgumentParser(prog="resequencer.advice.calibration", description=main.__doc__)
-    parser.add_argument("--seeds", type=int, default=10, help="number of histories per kind")
+    parser.add_argument("--seeds", type=int, default=100, help="number of histories per kind")
+    parser.add_argument("--first-seed", type=int, default=1000, help="seed of the first history")
     parser.add_argument("--days", type=int, default=60, help="length of each history in days")
     parser.add_argument("--slice-hours", type=int, default=6, help="length of a slice in hours")
     parser.add_argument("--targets", type=float, nargs="+", default=[0.01, 0.001], help="target late rates")
@@ -157,7 +146,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     rows = []
     for target in given.targets:
         for kind in given.kinds:
-            plan = Plan(given.seeds, given.days, given.slice_hours, target)
+            plan = Plan(given.seeds, given.days, given.slice_hours, target, first_seed=given.first_seed)
             rows.append(calibrate(kind, plan))
             print(markdown(rows[-1:]).splitlines()[-1], flush=True)
     print(f"\n{markdown(rows)}")

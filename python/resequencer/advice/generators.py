@@ -1,4 +1,4 @@
-"""Generated arrivals for testing the advice: five known kinds of delay, reproducible from a seed."""
+"""Generated arrivals for testing the advice: known kinds of delay, reproducible from a seed."""
 
 from __future__ import annotations
 
@@ -45,15 +45,30 @@ def bursty(traffic: Traffic, sent_ms: Floats, chance: np.random.Generator) -> Fl
     Outages occur about three times a day and last 10 minutes on average. Late messages therefore come in
     dependent bursts, and most slices have none.
     """
+    count = chance.poisson(3 * traffic.duration_ms / DAY_MS)
+    return _with_outages(traffic, sent_ms, chance.exponential(HOUR_MS / 6, count), chance)
+
+
+def rare_outages(traffic: Traffic, sent_ms: Floats, chance: np.random.Generator) -> Floats:
+    """Delays of a link that fails about every five days, for at least 20 minutes and an hour on average.
+
+    The lengths have a Pareto tail with index 1.5, so the next outage may exceed all earlier ones together.
+    """
+    count = chance.poisson(traffic.duration_ms / (5 * DAY_MS))
+    return _with_outages(traffic, sent_ms, HOUR_MS / 3 * (1 + chance.pareto(1.5, count)), chance)
+
+
+def _with_outages(
+    traffic: Traffic, sent_ms: Floats, lengths_ms: Floats, chance: np.random.Generator
+) -> Floats:
+    """Exponential delays, with outages of these lengths at random times. `sent_ms` ascends."""
     delays = exponential(traffic, sent_ms, chance)
-    failures = chance.poisson(3 * traffic.duration_ms / DAY_MS)
-    begins = np.sort(chance.uniform(0, traffic.duration_ms, failures))
-    ends = begins + chance.exponential(HOUR_MS / 6, failures)
-    for begin, end in zip(begins, ends, strict=True):
-        down = (sent_ms >= begin) & (sent_ms < end)
+    begins = chance.uniform(0, traffic.duration_ms, len(lengths_ms))
+    for begin, end in zip(begins, begins + lengths_ms, strict=True):
+        down = np.arange(*np.searchsorted(sent_ms, [begin, end]))
         # Half of the messages take another route. The rest wait for the outage to end, and then queue.
-        waits = down & (chance.random(len(sent_ms)) < 0.5)
-        delays[waits] += (end - sent_ms[waits]) * chance.uniform(1, 1.5, int(waits.sum()))
+        waits = down[chance.random(len(down)) < 0.5]
+        delays[waits] += (end - sent_ms[waits]) * chance.uniform(1, 1.5, len(waits))
     return delays
 
 
@@ -77,8 +92,9 @@ KINDS: dict[str, Delays] = {
     "bursty": bursty,
     "drifting": drifting,
     "daily_cycle": daily_cycle,
+    "rare_outages": rare_outages,
 }
-"""The five kinds of arrivals by name."""
+"""The kinds of arrivals by name."""
 
 
 def generate(kind: str, traffic: Traffic, seed: int) -> pd.DataFrame:

@@ -144,6 +144,11 @@ class LatenessHistory:
         """The newest `most` slices."""
         return self if self.slice_count <= most else self.before(self.slice_count, most)
 
+    def column_at(self, bake_times_ms: npt.ArrayLike) -> Integers:
+        """The position of the history's last bake time at or below each given one, or else 0."""
+        above = np.searchsorted(self.bake_times_ms, bake_times_ms, side="right")
+        return np.asarray(np.maximum(above - 1, 0), dtype=np.int64)
+
     def late_at(self, bake_time_ms: float) -> Integers:
         """Messages of each slice with lateness >= a bake time in milliseconds.
 

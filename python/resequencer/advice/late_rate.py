@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 import numpy as np
 import numpy.typing as npt
-from scipy import stats
+from scipy import special
 
 from resequencer.advice.history import Floats, Integers
 
@@ -41,18 +41,18 @@ class LateRate:
     def upper_bound(self, confidence: float) -> Floats:
         """The one-sided upper confidence bound of the late rate (Clopper and Pearson)."""
         late = self.rate * self.effective_size
-        bound = stats.beta.ppf(confidence, late + 1, np.maximum(self.effective_size - late, 1e-9))
+        bound = special.betaincinv(late + 1, np.maximum(self.effective_size - late, 1e-9), confidence)
         return np.asarray(np.where(self.rate >= 1, 1.0, bound), dtype=np.float64)
 
     def lower_bound(self, confidence: float) -> Floats:
         """The one-sided lower confidence bound of the late rate."""
         late = self.rate * self.effective_size
-        bound = stats.beta.ppf(1 - confidence, np.maximum(late, 1e-9), self.effective_size - late + 1)
+        bound = special.betaincinv(np.maximum(late, 1e-9), self.effective_size - late + 1, 1 - confidence)
         return np.asarray(np.where(self.rate <= 0, 0.0, bound), dtype=np.float64)
 
-    def at(self, column: int) -> LateRate:
-        """The estimates for one bake time."""
-        picked = slice(column, column + 1)
+    def at(self, columns: npt.ArrayLike) -> LateRate:
+        """The estimates for the bake times at these positions."""
+        picked = np.atleast_1d(columns)
         return LateRate(self.rate[picked], self.effective_size[picked], self.between_slices[picked])
 
 
@@ -86,7 +86,7 @@ def estimate(late: Integers, messages: Integers, weights: Floats) -> LateRate:
     correlation = _carried(np.clip(np.nan_to_num(correlation, posinf=0.0), 0.0, 0.99), late_slices)
     # With few effective slices, the variance is itself uncertain (Korn and Graubard).
     freedom = max(weighted.sum() ** 2 / (weighted @ weighted) - 1, 1.0)
-    roughness = (stats.t.ppf(0.975, freedom) / stats.norm.ppf(0.975)) ** 2
+    roughness = (special.stdtrit(freedom, 0.975) / special.ndtri(0.975)) ** 2
     return LateRate(rate, weighted_size / design_effect / roughness, correlation)
 
 

@@ -30,6 +30,8 @@ ADVICE_COLUMNS = {
     "lower_late_rate": "Float64",
     "upper_late_rate": "Float64",
     "slice_ms": "Int64",
+    "outage_count": "Int64",
+    "has_too_few_outages": "boolean",
 }
 """Columns of resequencer__bake_time_advice, with their types in pandas."""
 
@@ -102,6 +104,8 @@ def bake_time_tables(
                 "lower_late_rate": advice.lower_late_rate,
                 "upper_late_rate": advice.upper_late_rate,
                 "slice_ms": of_ruleset["slice_us"].iloc[0] // 1000 if "slice_us" in of_ruleset else None,
+                "outage_count": advice.outage_count,
+                "has_too_few_outages": advice.has_too_few_outages,
             }
         )
     backtests = pd.concat(tested, ignore_index=True)[list(BACKTEST_COLUMNS)].astype(BACKTEST_COLUMNS)

@@ -147,5 +147,5 @@ def _fit(
 def _beyond(standardised: Floats, shape: float) -> Floats:
     """Compute stats.genpareto.sf without its argument checks, which would take most of a fit's time."""
     beyond = special.inv_boxcox(-standardised, -shape)
-    # The probability beyond the end of a bounded distribution is 0.
-    return np.nan_to_num(np.asarray(beyond, dtype=np.float64), nan=0.0)
+    # Beyond the end of a bounded distribution the result is nan, and the probability 0.
+    return np.asarray(np.fmax(beyond, 0.0), dtype=np.float64)

@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 import yaml
 
+from resequencer.advice.outages import FEWEST_OUTAGES
 from resequencer.advice.trade_off import interpolated
 from resequencer.report.tables import Origin, Tables
 from resequencer.report.words import bake_time, between, count, duration, percent, rate, rounded_up, several
@@ -167,6 +168,13 @@ def _advised(
         why = (
             f"Too little data ({several(int(row['sample_size']), 'message')} so far) for the goal: {wanted}."
         )
+        # Advice that was stored before 0.5.0 has no columns about outages.
+        if row.get("has_too_few_outages"):
+            why = (
+                f"Too few outages ({int(row['outage_count'])} so far, {FEWEST_OUTAGES} needed) for the goal: "
+                f"{wanted}. For now, set {'bake_time_min' if is_auto else 'bake_time'} to the longest outage "
+                "that you want to wait for."
+            )
         if not row["sample_size"]:
             why = "No message that landed in time has been put in order yet."
         if landed_late:
@@ -175,6 +183,10 @@ def _advised(
     advised_ms = float(row["advised_ms"])
     setting_ms = rounded_up(advised_ms)
     details = [_why(row, advised_ms, longest_ms)]
+    if not pd.isna(outage_count := row.get("outage_count")) and outage_count:
+        details.append(
+            f"The history has {several(int(outage_count), 'outage')}. The advice allows for a worse one."
+        )
     if now_ms is not None:
         late, wait = (float(interpolated(curve, name, [now_ms])[0]) for name in ("late_rate", "mean_wait_ms"))
         if not np.isnan(late):

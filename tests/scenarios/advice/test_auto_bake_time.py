@@ -75,12 +75,20 @@ def test_a_bake_time_that_was_set_is_where_auto_begins(call_macro: Callable[...,
     assert never["bake_us"] == 1_000
 
 
+@pytest.mark.parametrize(("advised_us", "bake_us"), [(None, 1_000), (100, 1_000), (5_000, 5_000)])
+def test_too_few_outages_let_other_rulesets_only_raise_it(call_macro, advised_us, bake_us):
+    taken = call_macro(
+        "next_bake_time", auto=BOUNDS, before=None, advised_us=advised_us, has_too_few_outages=True
+    )
+    assert taken["bake_us"] == bake_us
+
+
 def clock(second: float) -> str:
     return (DAY_BEGINS + timedelta(seconds=second)).isoformat()
 
 
-# The first bake time of each ruleset, in seconds. One is above the advice, and one is below it.
-INITIAL = {"patient": 1_800, "hasty": 10}
+# The first bake time of each ruleset, in seconds. One is above the advice, and one is below it. The third has an outage.
+INITIAL = {"patient": 1_800, "hasty": 10, "cut": 7_200}
 
 
 def messages(number: int, second: float) -> list[dict[str, Any]]:
@@ -118,10 +126,21 @@ def test_what_is_advised_by_a_run_holds_for_the_next(project: Project) -> None:
     for number in range(1, 4001):
         second = 20 * number + (chance.uniform(30, 480) if chance.random() < 0.02 else 0)
         records += messages(number, second)
+    # This ruleset has advice, and shares its bake time with the one that has too few outages.
+    beside = {"name": "beside", "match": {"properties": [{"rule": "beside"}]}, "order_group": "cut"}
+    project.variables["rulesets"][-1]["order_group"] = "cut"
+    project.variables["rulesets"].append(project.variables["rulesets"][-1] | beside)
+    for record in [record for record in records if record["properties"]["rule"] == "cut"]:
+        records.append(record | {"sequence_id": "t", "properties": {"rule": "beside"}})
+        if record["sequence_number"] in range(2_000, 2_200, 2):
+            record["arrived_at"] = clock(44_000)
     project.land("day.json", records)
     project.run(advice=True, as_of=clock(90_000))
     advised = dict(project.query("select ruleset, advised_ms from {s}.resequencer__bake_time_advice"))
-    assert all(100_000 < advised[name] < 900_000 for name in INITIAL)
+    assert all(100_000 < advised[name] < 900_000 for name in ("patient", "hasty", "beside"))
+    too_few = "select ruleset, advised_ms, outage_count from {s}.resequencer__bake_time_advice where has_too_few_outages"
+    assert project.query(too_few) == [("cut", None, 1)]
+    advised = {name: advised[name] or 1_000 * first for name, first in INITIAL.items()}
     count_late = (
         "select ruleset, count(*) from {s}.resequencer__bypass where reason = 'late' group by ruleset"
     )

@@ -24,7 +24,9 @@ def advice_figures(tables: Tables) -> Table | None:
         asked=[aim(row["target_late_rate"], settings) for row, settings in rows],
         set_to=["–" if settings is None else _set_to(settings) for _, settings in rows],
         range=[between(row["lower_ms"], row["upper_ms"]) for row, _ in rows],
-        basis=tables.advice["basis"].map(spaced),
+        basis=[
+            "too few outages" if row.get("has_too_few_outages") else spaced(row["basis"]) for row, _ in rows
+        ],
     ).sort_values("ruleset")
     return table_of(
         "Advice for each ruleset",
