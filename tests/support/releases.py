@@ -15,7 +15,7 @@ from tests.support.project import ROOT, Project
 from tests.support.reporting import count_runs
 from tests.support.warm_spark import ATTACH, warm_spark
 
-FORMAT_1, FORMAT_2, NEWEST = "1c889d8", "10a48da", "7e7ca519"
+FORMAT_1, FORMAT_2, RELEASE_0_3, NEWEST = "1c889d8", "10a48da", "7e7ca519", "d0ceab48"
 # Of today's profile a release keeps only these settings. They change no result, and format 1 plans for minutes without them.
 PLANS_LESS = {
     "spark.sql.constraintPropagation.enabled", "spark.sql.optimizer.dynamicPartitionPruning.enabled",

@@ -8,7 +8,7 @@ import shutil
 import pytest
 from tests.support.process import ProcessProject, kill_while_writing, tables_of
 from tests.support.project import failure_text
-from tests.support.releases import FORMAT_1, FORMAT_2, NEWEST, Step, write_lake
+from tests.support.releases import FORMAT_1, FORMAT_2, NEWEST, RELEASE_0_3, Step, write_lake
 
 # The second run forgets the first batch. The third, under this code, forgets nothing.
 RETENTION = {"retain": "1h", "tidy_every": 2}
@@ -57,15 +57,18 @@ def by_id(project, view, *columns):
     return {row["message_id"]: tuple(row.get(column) for column in columns) for row in shown(project, view)}
 
 
-def test_a_lake_of_the_newest_release_continues_with_its_files_in_another_place(project, tmp_path):
+@pytest.mark.parametrize(
+    "release", [NEWEST, pytest.param(RELEASE_0_3, marks=pytest.mark.long(part="releases"))]
+)
+def test_a_lake_of_a_recent_release_continues_with_its_files_in_another_place(project, tmp_path, release):
     before = write_lake(
-        NEWEST, project, [Step(FIRST, [message("a-1", "08:00"), message("a-3", "08:01")])], ["released"]
+        release, project, [Step(FIRST, [message("a-1", "08:00"), message("a-3", "08:01")])], ["released"]
     )
     project.landing = shutil.copytree(
         project.landing, tmp_path / "moved" / "landing", copy_function=shutil.copy
     )
     Step(SECOND, [message("a-2", "10:00")]).land(project)
-    project.run_for("released", "bypass", as_of=SECOND)
+    project.run(as_of=SECOND)
     assert_still_shown(project, before)
     assert by_id(project, "released", "batch_id", "release_position") == {
         "a-1": (1, 1),
@@ -151,7 +154,8 @@ def test_a_lake_of_format_1_is_migrated_and_continues(project, tmp_path):
 
 
 @pytest.mark.long(part="releases")
-def test_a_lake_of_format_2_with_subscriptions_continues(project, new_project):
+@pytest.mark.parametrize("release", [FORMAT_2, NEWEST])
+def test_a_lake_of_format_2_with_subscriptions_continues(project, new_project, release):
     subscriptions = [
         {"name": "work", "match": {"sequence_id": "job"}, "delivery": "acknowledged"},
         {"name": "orders", "match": {"sequence_id": ["order", "old"]}, "ordered": {"start": 1}},
@@ -167,7 +171,7 @@ def test_a_lake_of_format_2_with_subscriptions_continues(project, new_project):
             [outcome("job-1", "10:05", subscription="work")],
         ),
     ]
-    before = write_lake(FORMAT_2, old, steps, ["released"])
+    before = write_lake(release, old, steps, ["released"])
     assert [row["message_id"] for row in before["released"]] == ["order-1"], "retention has forgotten old-1"
 
     Step(
