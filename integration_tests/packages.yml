@@ -1,3 +1,3 @@
 packages:
-  # In your own project: {git: <repository URL>, revision: <full commit hash>}
+  # In your own project: {git: <URL or path that you cloned from>, revision: <full commit hash>}
   - local: ../
