@@ -88,7 +88,7 @@ def clock(second: float) -> str:
 
 
 # The first bake time of each ruleset, in seconds. One is above the advice, and one is below it. The third has an outage.
-INITIAL = {"patient": 1_800, "hasty": 10, "cut": 7_200}
+INITIAL = {"patient": 1_800, "hasty": 10, "cut": 3_000}
 
 
 def messages(number: int, second: float) -> list[dict[str, Any]]:
@@ -132,8 +132,8 @@ def test_what_is_advised_by_a_run_holds_for_the_next(project: Project) -> None:
     project.variables["rulesets"].append(project.variables["rulesets"][-1] | beside)
     for record in [record for record in records if record["properties"]["rule"] == "cut"]:
         records.append(record | {"sequence_id": "t", "properties": {"rule": "beside"}})
-        if record["sequence_number"] in range(2_000, 2_200, 2):
-            record["arrived_at"] = clock(44_000)
+        if record["sequence_number"] in range(2_000, 2_100, 2):
+            record["arrived_at"] = clock(42_100)
     project.land("day.json", records)
     project.run(advice=True, as_of=clock(90_000))
     advised = dict(project.query("select ruleset, advised_ms from {s}.resequencer__bake_time_advice"))
