@@ -98,12 +98,14 @@ def test_a_slice_that_has_just_begun_does_not_end_a_lasting_change():
 
 
 def test_the_table_and_the_report_say_that_outages_are_too_few():
-    tables = sample_tables()
-    advice, _ = bake_time_tables(lateness([10, 50]), tables.curve.head(0), {})
+    tables = replace(sample_tables(), lateness=lateness([10, 50]))
+    advice, _ = bake_time_tables(tables.lateness, tables.curve.head(0), {})
     assert advice[["outage_count", "has_too_few_outages"]].to_numpy().tolist() == [[2, True]]
     (said,) = advised(replace(tables, advice=advice.assign(landed_late_count=0)), origin())
     assert said.act is Act.WAIT
     assert said.promise.startswith("Too few outages (2 so far, 3 needed)")
+    assert "With the current bake time (32 s)" in said.promise
+    assert said.promise.endswith("With 11m, no message so far is late.")
 
 
 def test_the_report_reads_advice_that_was_stored_without_outages():

@@ -60,7 +60,8 @@ def test_what_to_do_comes_first(written: str) -> None:
         "What to do Set bake_time: 130s for ruleset orders: at most 2 % late, with 95 % confidence."
         " Advised, from the lateness of 72,009 messages: 2.08 min (likely range of the ideal bake time: 1.33 min to 2.39 min)."
         " Expected, with more weight on recent history: 1.34 % late, a mean wait of 5.41 s, and at most 13 messages held at once."
-        " The history has 6 outages. The advice allows for a worse one."
+        " The history has 6 outages. The advice allows for a worse one, and that margin shrinks with more history."
+        " A rare, far longer outage can still break the target."
         " With the current bake time (32 s), 5.71 % of all messages so far would have been late, with a mean wait of 2.58 s."
         " 1,204 messages landed after a run's clock had passed their arrival time, as in a backfill."
         " Their lateness reflects how files were loaded, so the advice and the curves leave them out."
@@ -69,7 +70,7 @@ def test_what_to_do_comes_first(written: str) -> None:
     assert "Check the advice again soon" in said
     assert said.count("1,204 messages landed after a run's clock had passed their arrival") == 1
     assert (
-        "Nothing to set yet for new: too little data (9 messages so far) for the goal: at most 1 % late, with 95 % confidence."
+        "No advice yet for new: too little data (9 messages so far) for the goal: at most 1 % late, with 95 % confidence."
         in said
     )
     places = [

@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 import yaml
 
+from resequencer.advice.history import bin_end_ms
 from resequencer.advice.outages import FEWEST_OUTAGES
 from resequencer.advice.trade_off import interpolated
 from resequencer.report.tables import Origin, Tables
@@ -170,11 +171,13 @@ def _advised(
         )
         # Advice that was stored before 0.5.0 has no columns about outages.
         if row.get("has_too_few_outages"):
-            why = (
+            said = [
                 f"Too few outages ({int(row['outage_count'])} so far, {FEWEST_OUTAGES} needed) for the goal: "
-                f"{wanted}. For now, set {'bake_time_min' if is_auto else 'bake_time'} to the longest outage "
-                "that you want to wait for."
-            )
+                f"{wanted}.",
+                *_at_current(curve, now_ms),
+                _until_advised(longest_ms, is_auto),
+            ]
+            why = " ".join(said)
         if not row["sample_size"]:
             why = "No message that landed in time has been put in order yet."
         if landed_late:
@@ -185,16 +188,11 @@ def _advised(
     details = [_why(row, advised_ms, longest_ms)]
     if not pd.isna(outage_count := row.get("outage_count")) and outage_count:
         details.append(
-            f"The history has {several(int(outage_count), 'outage')}. The advice allows for a worse one."
+            f"The history has {several(int(outage_count), 'outage')}. The advice allows for a worse one, and "
+            "that margin shrinks with more history. A rare, far longer outage can still break the target."
         )
-    if now_ms is not None:
-        late, wait = (float(interpolated(curve, name, [now_ms])[0]) for name in ("late_rate", "mean_wait_ms"))
-        if not np.isnan(late):
-            details.append(
-                f"With the current bake time ({now}), {percent(late)} of all messages so far would have "
-                f"been late, with a mean wait of {duration(wait)}."
-            )
-    elif settings is not None:
+    details += _at_current(curve, now_ms)
+    if now_ms is None and settings is not None:
         details.append("No bake time is set, so a message behind a gap waits until the gap is filled.")
     if row["drift"]:
         details.append("Lateness has changed significantly in recent history. Check the advice again soon.")
@@ -212,6 +210,31 @@ def _advised(
             promise = f"{beside[0].upper()}{beside[1:]} than advised ({duration(advised_ms)})."
         return Advised(ruleset, Act.KEEP, bake_time(now_ms), promise, tuple(details), now, meets)
     return Advised(ruleset, Act.SET, bake_time(setting_ms), promise, tuple(details), now)
+
+
+def _at_current(curve: pd.DataFrame, now_ms: float | None) -> list[str]:
+    """One sentence on the results of the current bake time, if they are known."""
+    if now_ms is None:
+        return []
+    late, wait = (float(interpolated(curve, name, [now_ms])[0]) for name in ("late_rate", "mean_wait_ms"))
+    if np.isnan(late):
+        return []
+    return [
+        f"With the current bake time ({duration(now_ms)}), {percent(late)} of all messages so far would have "
+        f"been late, with a mean wait of {duration(wait)}."
+    ]
+
+
+def _until_advised(longest_ms: float, is_auto: bool) -> str:
+    """Say what to set while there are too few outages."""
+    said = "Set bake_time"
+    if is_auto:
+        said = "The automatic bake time keeps its value. Set bake_time_min"
+    said += " to the longest outage that you want to wait for."
+    if np.isnan(longest_ms):
+        return said
+    # The histogram has the start of each bin.
+    return f"{said} With {bake_time(rounded_up(float(bin_end_ms(longest_ms))))}, no message so far is late."
 
 
 def _why(row: Mapping[str, Any], advised_ms: float, longest_ms: float) -> str:

@@ -23,7 +23,7 @@ def backtest_section(
         return Exhibit(heading, note="Advice by cost has no backtest: there is no target to test it against.")
     known = tested.dropna(subset=["advised_ms", "late_rate", "is_covered"]).sort_values("slice_start")
     if not len(known):
-        return Exhibit(heading, note="There is too little history to test advice on.")
+        return Exhibit(heading, note="No earlier slice had advice, so there is nothing to test.")
     late, total = float(known["late_count"].sum()), float(known["message_count"].sum())
     target = float(known["target_late_rate"].iloc[-1])
     covered = int(known["is_covered"].astype(bool).sum())

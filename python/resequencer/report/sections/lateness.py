@@ -28,7 +28,7 @@ def lateness_section(lateness: pd.DataFrame | None, ruleset: str, origin: Origin
         return Exhibit(heading, note=f"No message arrived after a higher number ({int(total):,} checked).")
     said = (
         f"{percent(beyond.iloc[0])} of {several(int(total), 'message')} arrived after a higher number of "
-        f"their sequence. The longest lateness was {duration(beyond.index[-1])}."
+        f"their sequence. The longest lateness was about {duration(beyond.index[-1])}."
     )
     picked = beyond.iloc[np.unique(np.linspace(0, len(beyond) - 1, 40).round().astype(int))]
     columns: list[Column] = [("lateness_ms", "lateness", duration), ("share", "at least this late", percent)]
