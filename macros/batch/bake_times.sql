@@ -25,7 +25,7 @@
     {%- for row in run_query('select to_json(struct(*)) from ' ~ advice).rows -%}
         {%- set ruleset = fromjson(row[0]) -%}
         {%- set group = groups.setdefault(group_of.get(ruleset.ruleset), {}) -%}
-        {%- if 'advised_ms' in ruleset -%}
+        {%- if ruleset.get('advised_ms') is not none -%}
             {%- do group.update({'advised_us': [group.get('advised_us', 0), ruleset.advised_ms * 1000] | max}) -%}
         {%- elif ruleset.get('has_too_few_outages') -%}
             {%- do group.update({'has_too_few_outages': true}) -%}
