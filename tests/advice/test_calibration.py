@@ -55,7 +55,7 @@ def test_intervals_hold_on_real_arrivals(slice_hours: int) -> None:
     arrivals = uplinks().drop_duplicates(["sequence_id", "sequence_number"])
     counts = slice_counts(arrivals.assign(lateness_ms=lateness_ms(arrivals)), slice_hours * HOUR_MS)
     tested, _ = backtest(LatenessHistory.from_frame(counts), Settings(target_late_rate=0.01))
-    row = summary("uplinks", slice_hours, tested)
+    row = summary("uplinks", tested)
     assert row["advised_count"] >= 40
     assert row["coverage"] >= REQUIRED
     assert row["mean_width"] < 0.1

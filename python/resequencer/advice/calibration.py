@@ -59,7 +59,7 @@ def calibrate(kind: str, plan: Plan) -> dict[str, Any]:
         history = history_of(kind, plan.days, plan.slice_hours, seed)
         frames.append(backtest(history, settings)[0])
     backtested = pd.concat(frames, ignore_index=True)
-    row = summary(kind, plan.slice_hours, backtested)
+    row = summary(kind, backtested)
     if kind not in WITHOUT_LONG_RUN and plan.long_run_days:
         advised_ms = backtested["advised_ms"].dropna().to_numpy(dtype=np.float64)
         best_ms = Estimates(_long_run(kind, plan.long_run_days), 1.0, settings).first_met_ms
@@ -78,35 +78,28 @@ def _long_run(kind: str, days: int) -> LatenessHistory:
     return LatenessHistory.from_frame(pd.concat(slice_counts(part, days * DAY_MS) for part in parts))
 
 
-def summary(name: str, slice_hours: float, backtested: pd.DataFrame) -> dict[str, Any]:
+def summary(name: str, backtested: pd.DataFrame) -> dict[str, Any]:
     """Summarise a backtest.
 
     Args:
         name: the name of the arrivals.
-        slice_hours: length of a slice.
         backtested: rows of `backtest`, with one target, possibly of several histories.
 
     Returns:
-        `arrivals` and `slice_hours` as given, `target_late_rate`, `slice_count` (slices with enough
-        predecessors), `advised_count` (those for which a bake time was advised), `tail_count` (those advised
-        by a fitted tail). The advised slices give `coverage` (share whose late rate was in the interval),
-        `above_share` (share whose late rate was above it), `mean_predicted` and `mean_late_rate` (predicted
-        and actual late rate), `mean_width` (of the interval). `calibrate` adds `met_share` (share
-        of the advised bake times that meet the target in the long run) and `ratio_to_best` (their median,
-        divided by the shortest that does).
+        `arrivals`, `target_late_rate`, `slice_count` (slices with enough predecessors) and `advised_count`
+        (those with advice). The advised slices give `coverage` (share whose late rate was in the interval),
+        `mean_width` (of the interval), `mean_predicted` and `mean_late_rate`. `calibrate` adds `met_share`
+        (share of the advised bake times that meet the target in the long run) and `ratio_to_best` (their
+        median, divided by the shortest that does).
     """
     advised = backtested[backtested["advised_ms"].notna()]
     width = (advised["upper_late_rate"] - advised["lower_late_rate"]).astype("float64")
-    is_above = (advised["late_rate"] > advised["upper_late_rate"]).astype("float64")
     return {
         "arrivals": name,
-        "slice_hours": slice_hours,
         "target_late_rate": float(backtested["target_late_rate"].iloc[0]) if len(backtested) else None,
         "slice_count": len(backtested),
         "advised_count": len(advised),
-        "tail_count": int((advised["basis"] == "fitted_tail").sum()),
         "coverage": float(advised["is_covered"].astype("float64").mean()),
-        "above_share": float(is_above.mean()),
         "mean_predicted": float(advised["predicted_late_rate"].astype("float64").mean()),
         "mean_late_rate": float(advised["late_rate"].astype("float64").mean()),
         "mean_width": float(width.mean()),
