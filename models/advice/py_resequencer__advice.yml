@@ -20,7 +20,7 @@ models:
       - name: lower_ms
         description: 'The bake time that meets the target exactly lies between this and upper_ms (95 %).'
       - name: upper_ms
-        description: Upper bound of that bake time. Null if it exceeds all observed lateness.
+        description: Upper bound of that bake time. Null if the history gives none.
       - name: predicted_late_rate
         description: 'Late rate to expect at advised_ms, 0 to 1.'
       - name: predicted_mean_wait_ms

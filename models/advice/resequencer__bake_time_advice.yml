@@ -28,7 +28,7 @@ models:
         description: The bake time that meets the target exactly lies between this and upper_ms (95 %).
       - name: upper_ms
         data_type: bigint
-        description: Upper bound of that bake time. Null if it exceeds all observed lateness.
+        description: Upper bound of that bake time. Null if the history gives none.
       - name: predicted_late_rate
         data_type: double
         description: Late rate to expect at advised_ms, 0 to 1.
