@@ -20,6 +20,8 @@ from dbt.parser.schemas import is_valid_type
 from dbt_common.clients.jinja import get_environment
 from jinja2 import nodes
 
+from lint.shared_columns import shared_column_faults
+
 ROOT = Path(__file__).resolve().parents[1]
 
 MACRO_FOLDERS = ("macros", "standalone/macros")
@@ -407,7 +409,10 @@ class Project:
             ],
             "descriptions of macros": self.undocumented_macros(),
             "descriptions and unit tests of steps": self.undocumented_steps(),
-            "descriptions of models and columns": self.undocumented_columns(),
+            "descriptions of models and columns": [
+                *self.undocumented_columns(),
+                *shared_column_faults(self.root),
+            ],
             "macros neither public nor private": self.unmarked_macros(),
             "macros that end without a return": self.unended_macros(),
             "private macros outside their file": self.leaked_macros(),
