@@ -4,6 +4,21 @@ UNCHANGED = "unchanged"
 """The value of a column that keeps its earlier value."""
 
 
+def versions_of_loads(loads, has_load_times):
+    """The distinct versions of one key that an incremental model has read. The winner of a tie comes last.
+
+    A later load wins a tie. Without load times, it replaces the versions with its order values instead.
+    Within a load, a delete wins. A hash decides the remaining ties, and the oracle does not model it.
+    """
+    versions = []
+    for load in loads:
+        replaced = set() if has_load_times else {one["key"] for one in load}
+        versions = [one for one in versions if one["key"] not in replaced]
+        for version in sorted(load, key=lambda one: one["is_deleted"]):
+            versions = [*(one for one in versions if one != version), version]
+    return versions
+
+
 def history(versions, columns, filled=(), start=None, truncates=(), track=None):
     """Returns one row per period. The last row is the latest state.
 
