@@ -4,7 +4,7 @@
 
 {% macro _assembled_sequences(ruleset) -%}
     {%- set group, definition = ruleset_order(ruleset), definition_hash(ruleset) -%}
-    {%- do check_state_model(['sequence_id', 'epoch'], [definition]) -%}
+    {%- do check_state_model(['sequence_id', 'epoch'], [definition], ['bodies', 'message_count', 'is_complete', 'closed_at', 'batch_id', '_versions', '_closure']) -%}
     {%- set unread = new_batches(ref('resequencer', 'resequencer__released')) -%}
     with in_ledger as (
         select * except (is_truncate, is_deleted, valid_from, own), own.body from ({{ ledger_versions(group, {'body': 'body'}) }})

@@ -10,12 +10,12 @@
     {%- do return(result) -%}
 {%- endmacro %}
 
-{% macro check_state_model(key, definitions) -%}
+{% macro check_state_model(key, definitions, written) -%}
     {#-
-        Checks the config of an incremental model. `key` is its unique key. Only changed sequences are computed again,
+        Checks the config of an incremental model. `key` is its unique key, and `written` has its columns. Only changed sequences are computed again,
         so each stored row must have one of the `definitions`, which are hashes of the arguments.
     -#}
-    {%- do check_merge_config(key) -%}
+    {%- do check_merge_config(key, written) -%}
     {%- if is_incremental() and run_query('select 1 from ' ~ this ~ ' where _definition not in (' ~ definitions | join(', ') ~ ') limit 1').rows -%}
         {%- do exceptions.raise_compiler_error(changed_arguments_error()) -%}
     {%- endif -%}

@@ -3,13 +3,16 @@
     {%- set group = ruleset_order(ruleset) -%}
     {%- set asked = _checked_state_arguments(group, asked) -%}
     {%- set layout = stored_layout(ruleset, asked) -%}
-    {%- do check_state_model(['sequence_id', 'version_number'] if asked.is_history else ['sequence_id'], layout.definitions) -%}
+    {%- do check_state_model(['sequence_id', 'version_number'] if asked.is_history else ['sequence_id'], layout.definitions, asked.written) -%}
     {%- set unread = new_batches(ref('resequencer', 'resequencer__released')) -%}
 
     {%- set versions -%}
         select
             sequence_id as row_key, place, tie, own, is_deleted, valid_from,
-            tie[0] = 0 as is_stored,
+            is_deleted as clears,
+            -- A new message that repeats the version before it is no new version.
+            tie[0] > 0 and lag(place) over in_order <=> place
+            and {{ exact_json('struct(own, is_deleted)') }} = {{ exact_json('lag(struct(own, is_deleted)) over in_order') }} as is_duplicate,
             struct(
                 message_id, has_gaps, batch_id, newest_batch_id,
                 starts_run and number_before is not null as follows_gap,
@@ -18,7 +21,9 @@
         from ({{ numbered_versions('covered', group, 'covered_from') }})
         {{ version_window(group) }}
     {%- endset -%}
-    {%- set truncates = 'select ' ~ version_place() ~ ' as place, valid_from from new_versions where is_truncate' -%}
+    {%- set truncates -%}
+        select collect_set(struct({{ version_place() }} as place, valid_from)) as truncates from new_versions where is_truncate
+    {%- endset -%}
 
     with new_versions as (
         {{ ledger_versions(group, asked.own, asked.deleted_when, asked.changed_at, unread, asked.truncated_when) }}
@@ -44,8 +49,12 @@
         from all_versions
     ),
 
+    distinct_versions as (
+        select *, hash(row_key) as bucket from ({{ versions }}) where not is_duplicate
+    ),
+
     states as (
-        {{ states_of_versions(versions, truncates if asked.truncated_when else none, asked, version_order(group)) }}
+        {{ states_of_versions('select * from distinct_versions', truncates if asked.truncated_when else none, asked, version_order(group)) }}
     )
 
     {{ _history_rows(asked, layout) if asked.is_history else _latest_rows(asked, layout) }}
@@ -53,9 +62,7 @@
 {%- endmacro %}
 
 {% macro _checked_state_arguments(group, asked) -%}
-    {%- set columns = named_columns(asked.columns, [
-        'sequence_id', 'is_deleted', 'has_gaps', 'message_id', 'batch_id', 'valid_from', 'valid_to', 'is_current', 'version_number',
-    ]) -%}
+    {%- set columns = named_columns(asked.columns) -%}
     {%- do check_argument('_' not in columns | map('first'), 'columns', columns | list, 'without names that begin with _') -%}
     {%- for name in ['truncated_when', 'track'] if asked[name] -%}
         {%- do refuse_incremental_model(name ~ ' with a ruleset',
@@ -63,7 +70,9 @@
     {%- endfor -%}
     {%- set is_comparable = not execute or not asked.truncated_when or version_order(group) == 'place' -%}
     {%- do check_argument(is_comparable, 'truncated_when', asked.truncated_when, 'used with ascending keys') -%}
-    {%- do return(with_state_columns(asked, columns)) -%}
+    {%- set added = ['sequence_id', 'has_gaps', 'message_id', 'batch_id', '_version', '_definition']
+        + ([] if asked.is_history else ['_versions']) + (['unknown_columns'] if asked.unchanged_when else []) -%}
+    {%- do return(with_state_columns(asked, columns, added)) -%}
 {%- endmacro %}
 
 {% macro _history_rows(asked, layout) -%}
@@ -101,14 +110,16 @@
         select
             *,
             collect_list(struct(
-                struct({{ version }}, extra.message_id as message_id, is_deleted, {{ layout.own }} as own) as version, own
+                struct({{ version }}, extra.message_id as message_id, is_deleted, if(is_erased, null, {{ layout.own }}) as own) as version,
+                if(is_erased, null, own) as own
             )) over ({{ of_key }}) as remembered
         from (
             select
                 *,
+                version_number < max(if(is_deleted, version_number, 0)) over ({{ of_key }}) as is_erased,
                 lead(extra.follows_gap, 1, true) over (partition by row_key order by version_number)
                 {%- for name in asked.columns if keeps_earlier_value(name, asked) %}
-                or version_number = max(if(is_deleted or not ({{ keeps_earlier_value(name, asked) }}), version_number, 0)) over ({{ of_key }})
+                or version_number = {{ source_version_number(name, asked, '(' ~ of_key ~ ')') }}
                 {%- endfor %} as is_remembered
             from states
         )

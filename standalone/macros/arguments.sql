@@ -24,35 +24,9 @@
     {%- do return(items | list) -%}
 {%- endmacro %}
 
-{% macro configured_key() -%}
-    {%- set key = config.get('unique_key') or [] -%}
-    {%- do return([key] if key is string else key | list) -%}
-{%- endmacro %}
-
-{% macro is_incremental_model() -%}
-    {#- Unlike is_incremental(), this is also true in a model's first run. -#}
-    {%- do return(execute and config.get('materialized') == 'incremental') -%}
-{%- endmacro %}
-
-{% macro is_incremental_run() -%}
-    {#- is_incremental() fails in a unit test that has no `this`. -#}
-    {%- do return(this is not none and is_incremental()) -%}
-{%- endmacro %}
-
-{% macro check_merge_config(key) -%}
-    {#- Stops an incremental model that does not merge by these columns. It would store rows twice. -#}
-    {%- if resequencer.is_incremental_model() and (
-        config.get('incremental_strategy') != 'merge' or resequencer.configured_key() | sort != key | sort
-    ) -%}
-        {%- do exceptions.raise_compiler_error(
-            'The model ' ~ this.identifier ~ ' does not merge by ' ~ key | join(' and ')
-            ~ ", so give it the config incremental_strategy='merge', unique_key=" ~ key ~ " and file_format='delta' or 'iceberg'."
-        ) -%}
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro refuse_incremental_model(what, instead="use materialized='table' or 'view'") -%}
-    {%- if resequencer.is_incremental_model() -%}
-        {%- do exceptions.raise_compiler_error(what ~ ' would leave stale rows in an incremental model, so ' ~ instead ~ '.') -%}
-    {%- endif -%}
+{% macro microseconds_of_duration(duration) -%}
+    {#- A duration such as '10m' in microseconds. Any other value gives none. -#}
+    {%- set units = {'ms': 1000, 's': 1000000, 'm': 60000000, 'h': 3600000000, 'd': 86400000000} -%}
+    {%- set parts = modules.re.findall('^([0-9]+)(ms|s|m|h|d)$', '0s' if duration | string == '0' else duration | string | trim) -%}
+    {%- do return(parts[0][0] | int * units[parts[0][1]] if parts else none) -%}
 {%- endmacro %}

@@ -1,9 +1,3 @@
-{% macro exact_json(struct) -%}
-    {#- JSON that keeps microseconds, and is the same in every time zone. -#}
-    {%- set format = "'yyyy-MM-dd HH:mm:ss.SSSSSS'" -%}
-    to_json({{ struct }}, map('timeZone', 'UTC', 'timestampFormat', {{ format }}, 'timestampNTZFormat', {{ format }}))
-{%- endmacro %}
-
 {% macro text_literal(text) -%}
     {#- Spark would substitute ${name} even within quotes. -#}
     {%- do return("'" ~ text.replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') ~ "'") -%}
@@ -21,14 +15,6 @@
 {% macro names_where(conditions) -%}
     {#- SQL for an array of the names whose condition is true, from {name: SQL}. -#}
     filter(array(
-        {%- for name in conditions %}
-        if({{ conditions[name] }}, {{ resequencer.text_literal(name) }}, null),
-        {%- endfor %}
-        string(null)
-    ), _name -> _name is not null)
-{%- endmacro %}
-
-{% macro definition_hash() -%}
-    {#- Incremental models store this hash of their arguments. -#}
-    {%- do return(local_md5(varargs | string)[:7] | int(base=16)) -%}
+        {%- for name in conditions %}if({{ conditions[name] }}, {{ resequencer.text_literal(name) }}, null), {% endfor -%}
+    string(null)), _name -> _name is not null)
 {%- endmacro %}

@@ -59,13 +59,18 @@ def test_incremental_models_equal_the_captured_database(user):
     events = [json.loads(line)["value"] for line in captured("events")]
     random.Random(1).shuffle(events)
     inputs = {name: debezium(f"'{user.schema}.events'", name, *table) for name, table in CAPTURED.items()}
-    user.models(
-        **{name: merged_by(CAPTURED[name][0]) + call("latest_state", inputs[name]) for name in inputs},
-        periods=merged_by(["id", "version_number"]) + call("state_history", inputs["customers"]),
-    )
-    for run in range(3):
-        user.append("events", "value string", [(one and json.dumps(one),) for one in events[run::3]])
+    user.models(periods=merged_by(["id", "version_number"]) + call("state_history", inputs["customers"]))
+    loads = [[(one and json.dumps(one), run) for one in events[run::3]] for run in range(3)]
+    # The history begins on release 0.5.0. The other models begin with its upgrade, and then the input expires.
+    user.append("events", "value string, load int", loads[0])
+    with user.release("4a1f08d4"):
         user.dbt("run")
+    for name, source in inputs.items():
+        user.models(**{name: merged_by(CAPTURED[name][0]) + call("latest_state", source, loaded_at="load")})
+    for land, load in ((user.append, loads[1]), (user.replace, loads[2])):
+        land("events", "value string, load int", load)
+        user.dbt("run")
+        assert user.log == []
 
     for model, name in [*zip(inputs, inputs, strict=True), ("periods where is_current", "customers")]:
         rows = user.rows(f"select * from {{s}}.{model}")

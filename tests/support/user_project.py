@@ -1,6 +1,8 @@
 """A user's project on stock dbt-spark, with only `standalone/` installed. It shares this process's Spark."""
 
 import os
+import subprocess
+from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
 from uuid import uuid4
@@ -30,7 +32,7 @@ class UserProject:
         self.spark, self.root, self.schema = spark, root, f"user_{uuid4().hex[:12]}"
         for folder in ("models", "dbt_packages"):
             (root / folder).mkdir()
-        (root / "dbt_packages/resequencer").symlink_to(PACKAGE)
+        self._install(PACKAGE)
         project = {"name": "shop", "profile": "shop", "flags": {"send_anonymous_usage_stats": False}}
         output = {"type": "spark", "method": "session", "host": "NA", "schema": self.schema}
         (root / "dbt_project.yml").write_text(yaml.safe_dump(project))
@@ -40,6 +42,26 @@ class UserProject:
     def models(self, **texts):
         for name, text in texts.items():
             (self.root / f"models/{name}.sql").write_text(text)
+
+    @contextmanager
+    def release(self, commit):
+        """Installs the macros of an earlier release for a while."""
+        archive = subprocess.check_output(["git", "archive", commit, "standalone"], cwd=PACKAGE.parent)
+        subprocess.run(["tar", "-x"], cwd=self.root, input=archive, check=True)
+        self._install(self.root / "standalone")
+        yield
+        self._install(PACKAGE)
+
+    def _install(self, package):
+        link = self.root / "dbt_packages/resequencer"
+        link.unlink(missing_ok=True)
+        link.symlink_to(package)
+        (self.root / "target/partial_parse.msgpack").unlink(missing_ok=True)
+
+    def replace(self, table, columns, rows):
+        """Leaves only these rows in a table. Returns its name as Jinja."""
+        self.spark.sql(f"drop table if exists {self.schema}.{table}")
+        return self.append(table, columns, rows)
 
     def append(self, table, columns, rows):
         """Adds rows to a table. Returns its name as Jinja."""
@@ -61,6 +83,12 @@ class UserProject:
         assert not result.success
         return _messages(result)
 
+    def errors(self, *arguments):
+        """The error of each node that fails. The other nodes are built."""
+        result = self._invoke(arguments)
+        assert not result.exception, result.exception
+        return {one.node.name: one.message for one in result.result if one.status in ("error", "fail")}
+
     def compiled(self, *texts):
         (result,) = self.dbt("compile", "--no-populate-cache", "--inline", "\n--next\n".join(texts))
         return result.node.compiled_code.split("\n--next\n")
@@ -69,9 +97,14 @@ class UserProject:
         count_runs(arguments[0] in ("run", "build"))
         folders = ["--project-dir", str(self.root), "--profiles-dir", str(self.root)]
         quiet = ["--log-level", "none", "--log-level-file", "none", "--no-write-json"]
+        self.log = []
         # dbt unregisters the bundled adapter, which later tests look up.
         with patch.dict(FACTORY.adapters):
-            return dbtRunner().invoke([*quiet, *arguments, *folders])
+            return dbtRunner(callbacks=[self._note]).invoke([*quiet, *arguments, *folders])
+
+    def _note(self, event):
+        if event.info.name in ("JinjaLogWarning", "JinjaLogInfo"):
+            self.log.append(event.info.msg)
 
 
 def _messages(result):

@@ -22,11 +22,11 @@
         (
             select
                 {%- for name in columns %}
-                {{ 'coalesce(' ~ values[name] ~ ', ' ~ resequencer._unreadable_event('key ' ~ name, "_op <> 't'") ~ ')'
+                {{ 'coalesce(' ~ values[name] ~ ', ' ~ resequencer._unreadable_event('key ' ~ name, "_op <> 't'", 'to_json(_fields)') ~ ')'
                     if name in key else values[name] }} as {{ resequencer.backquoted(name) }},
                 {%- endfor %}
                 *
-            from (select *, {{ resequencer.struct_of(texts) }} as _texts from ({{ resequencer._envelopes(relation, value, table) }}))
+            from (select *, {{ resequencer.struct_of(texts) }} as _texts from _needed)
         )
     {%- endset -%}
     {%- set fault -%}
@@ -39,7 +39,7 @@
         ), '')
     {%- endset -%}
     {%- do return({
-        'debezium_events': events, 'key': key, 'columns': columns | list, 'unchanged_when': unchanged,
+        'debezium_events': relation, 'value': value, 'table': table, 'decoded': events, 'types': columns, 'key': key, 'columns': columns | list, 'unchanged_when': unchanged,
         'notes': {'absent_columns': resequencer.names_where(absent), 'read_error': fault},
     }) -%}
 {%- endmacro %}
@@ -50,7 +50,7 @@
     {%- endfor -%}
 
     {#- A chosen column may be a table's column under another name. An expression could not keep its earlier value. -#}
-    {%- set columns, unchanged = resequencer.named_columns(asked.columns or events.columns, []), {} -%}
+    {%- set columns, unchanged = resequencer.named_columns(asked.columns or events.columns), {} -%}
     {%- for name in columns -%}
         {%- set source = columns[name] | trim('`') -%}
         {%- do resequencer.check_argument(source in events.columns, 'columns', asked.columns, 'limited to the columns of debezium()') -%}
@@ -58,14 +58,32 @@
     {%- endfor -%}
 
     {{- resequencer.relation_state(events.debezium_events, dict(
-        asked, key=events.key, columns=columns, unchanged_when=dict(unchanged, **asked.unchanged_when),
-        order_by=['_position', '_step', '_emitted_us', '_table'],
-        deleted_when="_op = 'd' or " ~ (asked.deleted_when or 'false'), truncated_when="contains(_event, '\"t\"') and _op = 't'",
-        changed_at=asked.changed_at or '_changed_at', has_unreliable_times=not asked.changed_at
-    ), events.notes, resequencer._with_placed_snapshots) -}}
+        asked, events=events, key=events.key, columns=columns, unchanged_when=dict(unchanged, **asked.unchanged_when),
+        order_by=['_log'], deleted_when="_op = 'd' or " ~ (asked.deleted_when or 'false'), truncated_when="_op = 't'",
+        changed_at=asked.changed_at or '_changed_at', has_unreliable_times=not asked.changed_at,
+        needs_all_events=asked.is_history or asked.ignore_nulls or asked.unchanged_when
+    ), dict(
+        resequencer.debezium_order(),
+        events=resequencer._debezium_events, notes=events.notes, decoding=[events.value, events.table, events.types],
+        checksum='_event_hash', is_in_truncate='true', with_checked_tables=resequencer.with_checked_tables,
+        definition=resequencer.definition_hash(
+            events.key, ['_position', '_step', '_emitted_us', '_table'], "contains(_event, '\"t\"') and _op = 't'", []
+        )
+    )) -}}
 {%- endmacro %}
 
-{% macro _envelopes(relation, value, table) -%}
+{% macro _debezium_events(unread, asked, stored) -%}
+    _needed as (
+
+        {{ resequencer.needed_events(resequencer._envelopes(unread, asked), asked, stored) }}
+
+    ),
+
+    _events as {{ asked.events.decoded }}
+{%- endmacro %}
+
+{% macro _envelopes(unread, asked) -%}
+    {%- set value, table = asked.events.value, asked.events.table -%}
     {#- One row per change event of the table. -#}
     {%- set envelope -%}
         op string, before map<string, string>, after map<string, string>, ts_ms bigint, ts_us bigint, ddl string, status string,
@@ -74,27 +92,27 @@
         >
     {%- endset -%}
     {%- set table_name = "concat_ws('.', source.db, source.schema, source.table)" -%}
-    {%- set position -%}
-        coalesce(
-            source.lsn,
-            try_cast(nullif(regexp_extract(source.file, '[0-9]+$', 0), '') as decimal(10, 0)) * 1e22BD + source.pos * 1e8BD + source.row
-        )
-    {%- endset -%}
+    {%- set file = "try_cast(substring_index(source.file, '.', -1) as bigint)" -%}
+    {%- set commit = "try_cast(get_json_object(source.sequence, '$[0]') as bigint)" -%}
     select
-        _event,
+        xxhash64(_event) as _event_hash, _load_value,
         op as _op,
         if(op = 'd', before, after) as _fields,
-        -- The place in the log. A later snapshot of PostgreSQL has an old one or none, so the last commit counts too.
-        cast(coalesce(
-            greatest({{ position }}, if(op = 'r', try_cast(get_json_object(source.sequence, '$[0]') as bigint), null)),
-            {{ resequencer._unreadable_event('position in the log', "op <> 'r'") }}
-        ) as decimal(38, 0)) as _position,
+        {{ resequencer.names_where(asked.events.unchanged_when) }} as _unchanged,
+        case
+            when source.lsn is not null or op = 'r' and {{ commit }} is not null then struct(greatest({{ commit }}, source.lsn) as major, source.lsn as minor)
+            when source.pos is not null then struct({{ file }} as major, source.pos as minor)
+            else {{ resequencer._unreadable_event('position in the log', "op <> 'r'") }}
+        end as _log,
+        if(source.lsn is not null and op <> 'r', struct(0L as major, source.lsn as minor), _log) as _position,
+        source.row as _row,
+        bigint(null) as _detail,
         case op when 'r' then 0 when 't' then 1 when 'd' then 2 else 3 end as _step,
         coalesce(ts_us, try_multiply(ts_ms, 1000)) as _emitted_us,
         timestamp_micros(try_multiply(coalesce(nullif(source.ts_ms, 0), ts_ms), 1000)) as _changed_at,
         source.file is not null as _is_mysql,
         {{ table_name }} as _table
-    from (select string({{ value }}) as _event from {{ relation }})
+    from (select string({{ value }}) as _event, {{ asked.loaded_at or 'null' }} as _load_value from {{ unread }})
     -- Unlike a select, a lateral view is not copied into each filter. So the JSON is parsed once.
     lateral view explode(array(if(
         contains(_event, '"payload"') and array_remove(json_object_keys(_event), 'schema') = array('payload'),
@@ -112,43 +130,15 @@
     end
 {%- endmacro %}
 
-{% macro _unreadable_event(part, condition) -%}
+{% macro _unreadable_event(part, condition, event='_event') -%}
     {#- No row of the result could show such an event. -#}
     {%- set message = 'A change event has no readable ' ~ part ~ '. Fix: correct the arguments, or filter it out of the input: ' -%}
-    if({{ condition }}, raise_error({{ resequencer.text_literal(message) }} || left(_event, 1000)), null)
+    if({{ condition }}, raise_error({{ resequencer.text_literal(message) }} || left({{ event }}, 1000)), null)
 {%- endmacro %}
 
-{% macro _with_placed_snapshots(rows) -%}
-    {#-
-        A transaction that was open during a snapshot has a lower position than the snapshot, but is newer. So a snapshot's row
-        moves before each change of its key that the connector sent after it.
-        It follows the changes sent before it if it has the position of the last one, or none.
-    -#}
-    {%- set in_sent_order = 'partition by row_key order by sent_us %s, position %s rows unbounded preceding' -%}
-    select
-        row_key, own, is_deleted, valid_from, extra,
-        struct(
-            if(step > 0, position, least(coalesce(nullif(position, sent_before), sent_before + 1, 0), sent_after)) as part_1,
-            step as part_2,
-            sent_us as part_3,
-            if(place.part_4 = first_table, first_table, raise_error(
-                concat('The argument table matches both ', first_table, ' and ', place.part_4, ', so give one of these names.')
-            )) as part_4
-        ) as place
-    from (
-        select
-            *,
-            first(place.part_4) over ({{ in_sent_order | format('asc', 'asc') }}) as first_table,
-            max(if(step > 0, position, null)) over ({{ in_sent_order | format('asc', 'asc') }}) as sent_before,
-            min(if(step > 0, position, null)) over ({{ in_sent_order | format('desc', 'desc') }}) as sent_after
-        from (
-            -- A replayed change counts as sent with its first copy.
-            select
-                *,
-                place.part_1 as position,
-                place.part_2 as step,
-                min(place.part_3) over (partition by row_key, place.part_1, place.part_2, {{ resequencer.exact_json('own') }}) as sent_us
-            from ({{ rows }})
-        )
-    )
+{% macro with_checked_tables(truncates, asked) -%}
+    select * from ({{ truncates }})
+    where if(array_min(truncates.scope) <=> array_max(truncates.scope), true, raise_error(
+        concat('The argument table matches both ', array_max(truncates.scope), ' and ', array_min(truncates.scope), ', so give one of these names.')
+    ))
 {%- endmacro %}

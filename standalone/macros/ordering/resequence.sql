@@ -6,8 +6,7 @@
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix
     ) -%}
     {%- set row_key = '_row_key' if execute and resequencer.configured_key() == ['_row_key'] else prefix ~ '_row_key' -%}
-    {%- do resequencer.check_merge_config([row_key]) -%}
-    {%- set rows = resequencer._rows_of_changed_sequences(relation, rule, prefix, row_key) if resequencer.is_incremental_run() else relation -%}
+    {%- set rows = resequencer.rows_to_merge(relation, rule, prefix, row_key) if resequencer.is_incremental_model() else relation -%}
 
     select
         input_row.*,
@@ -25,23 +24,4 @@
         )') }} as {{ row_key }}
         {%- endif %}
     from ({{ resequencer.judged_rows(rows, rule) }})
-{%- endmacro %}
-
-{% macro _rows_of_changed_sequences(relation, rule, prefix, row_key) -%}
-    {#- The input rows of the sequences with new or held rows. Unlike a cursor, counting misses no row that lands late. -#}
-    (
-        select * from {{ relation }}
-        left semi join (
-            select _changed_key
-            from (
-                select xxhash64({{ rule.sequence_key }}) as _changed_key, 1 as new_rows, false as is_held from {{ relation }}
-                union all
-                select xxhash64({{ rule.sequence_key }}), -1, {{ prefix }}verdict = 'pending' from {{ this }}
-                -- A model that was built as a table lacks this column. It must fail, or it would store rows twice.
-                where typeof({{ row_key }}) = 'string'
-            )
-            group by _changed_key
-            having sum(new_rows) <> 0 or max(is_held)
-        ) as _changed on xxhash64({{ rule.sequence_key }}) = _changed_key
-    )
 {%- endmacro %}

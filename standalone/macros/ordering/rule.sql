@@ -31,12 +31,9 @@
 
 {% macro _bake_time_us(bake_time) -%}
     {%- if bake_time is none -%}{%- do return('bigint(null)') -%}{%- endif -%}
-    {%- set units = {'ms': 1000, 's': 1000000, 'm': 60000000, 'h': 3600000000, 'd': 86400000000} -%}
-    {%- set parts = modules.re.fullmatch('([0-9]+)(ms|s|m|h|d)', '0s' if bake_time | string == '0' else bake_time | string | trim) -%}
-    {%- do resequencer.check_argument(parts, 'bake_time', bake_time, "a duration such as '500ms', '30s', '10m', '2h' or '1d'") -%}
-
-    {%- set us = parts[1] | int * units[parts[2]] -%}
-    {%- do resequencer.check_argument(us <= 36500 * units.d, 'bake_time', bake_time, "at most '36500d', or none to wait forever") -%}
+    {%- set us, longest = resequencer.microseconds_of_duration(bake_time), resequencer.microseconds_of_duration('36500d') -%}
+    {%- do resequencer.check_argument(us is not none, 'bake_time', bake_time, "a duration such as '500ms', '30s', '10m', '2h' or '1d'") -%}
+    {%- do resequencer.check_argument(us <= longest, 'bake_time', bake_time, "at most '36500d', or none to wait forever") -%}
     {%- do return(us) -%}
 {%- endmacro %}
 

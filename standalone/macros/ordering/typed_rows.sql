@@ -17,8 +17,8 @@
     from (
         select
             *,
-            {{ resequencer._exact_bigint('number_text') }} as number,
-            {{ resequencer._exact_bigint('total_text') }} as total,
+            {{ resequencer.exact_bigint('number_text') }} as number,
+            {{ resequencer.exact_bigint('total_text') }} as total,
             try_cast(is_last_text as boolean) as is_last,
             {{ resequencer._microseconds_of('arrived_at') }} as arrived_us,
             coalesce({{ resequencer._microseconds_of('clock') }}, raise_error('The argument as_of is not a valid time.')) as clock_us
@@ -38,7 +38,7 @@
     )
 {%- endmacro %}
 
-{% macro _exact_bigint(text) -%}
+{% macro exact_bigint(text) -%}
     {#- 7, 7.0 and 0.7e1 give 7. A fraction, an overflow and other text give null, with ANSI mode on or off. -#}
     coalesce(try_cast({{ text }} as bigint), case
         when {{ text }} rlike '^ *[+-]?[0-9]+([.][0-9]{0,18}0*)?([eE][+]?[0-9]{1,2}|[eE]-[0-9])? *$'

@@ -2,7 +2,7 @@ macros:
   - name: latest_state
     description: One row per key, with the values of its newest version, even if that came late.
     arguments:
-      - &relation {name: relation, type: any, description: "A relation that keeps its rows, the result of debezium, or a ruleset's name."}
+      - &relation {name: relation, type: any, description: "A relation, the result of debezium, or a ruleset's name."}
       - &columns {name: columns, type: any, description: "A list of names, or names with SQL. A relation's default is all columns."}
       - &deleted_when {name: deleted_when, type: "optional[string]", description: SQL that is true for a delete.}
       - &ignore_nulls {name: ignore_nulls, type: any, description: "True or a list of columns, which then keep their value if it is null."}
@@ -12,6 +12,8 @@ macros:
       - &truncated_when {name: truncated_when, type: "optional[string]", description: SQL that is true for a row that deletes all older keys.}
       - &keep_deleted {name: keep_deleted, type: bool, description: False leaves deleted rows out.}
       - &ruleset {name: ruleset, type: "optional[string]", description: "A ruleset, an order group or an ordered subscription."}
+      - &loaded_at {name: loaded_at, type: "optional[string]", description: A time or a whole number that grows with each load.}
+      - &lookback {name: lookback, type: any, description: "A duration or a number: how far before the newest stored load a run reads."}
   - name: state_history
     description: One row per version, with the period in which it was valid.
     arguments:
@@ -27,3 +29,5 @@ macros:
       - *keep_deleted
       - {name: track, type: any, description: The columns whose changes start a period. By default every version does.}
       - *ruleset
+      - *loaded_at
+      - *lookback

@@ -1,118 +1,112 @@
-{% macro states_of_versions(versions, truncates, asked, order='place') -%}
+{% macro states_of_versions(versions, truncates, asked, order='place', is_ended='one.place > place') -%}
     {#-
-        The state of each key as of each version, with its period. Every source gives `versions` with these columns:
-          row_key, place, tie  the key, the order values, and what decides if those are equal
-          own, is_deleted      the version's values (with_state_columns)
-          valid_from           the start of its period
-          is_stored            whether an incremental model already has it as a version
-          extra                a struct that only the source reads
-        `truncates` is none, or a query of place and valid_from.
+        The state of each key as of each version, with its period. `versions` is a query of distinct versions with these columns:
+          row_key, bucket  the key, and a hash of it that makes sorting faster
+          place, tie       the order values, and what decides if those are equal
+          own, is_deleted  the version's values (with_state_columns)
+          clears           whether it ends all kept values. That is true of a delete, unless it can be undone
+          valid_from       the start of its period
+          extra            a struct that only the source reads
+        `truncates` is none, or a query of one row. Its array `truncates` has the place and valid_from of each.
+        `is_ended` is SQL for whether the truncate `one` ends a version.
     -#}
-    {%- set in_order = 'window in_order as (partition by row_key order by ' ~ order ~ ', tie)' -%}
-    {%- set content = resequencer.exact_json('struct(own, is_deleted)') -%}
-    with _compared as (
-
-        select *, lag(place) over in_order <=> place as is_tied, lag(struct(own, is_deleted)) over in_order as previous
+    {%- set compared -%}
+        select
+            bucket, row_key, place, tie, own, is_deleted, clears, valid_from, extra, true as is_sent,
+            lead(place) over in_order as next_place,
+            (lag(place) over in_order = place or lead(place) over in_order = place) is true as is_tied
         from ({{ versions }})
-        {{ in_order }}
-
-    ),
-
-    _distinct as (
-
-        -- A row that repeats the one before it is no new version.
-        select row_key, place, tie, own, is_deleted, valid_from, extra, is_tied or lead(is_tied, 1, false) over in_order as is_tied
-        from _compared
-        where if(is_tied and not is_stored, {{ content }} <> {{ resequencer.exact_json('previous') }}, true)
-        {{ in_order }}
-
-    ),
-
-    _changes as (
-
-        {{ resequencer._with_truncates('_distinct', truncates, in_order) if truncates else 'select *, true as is_sent from _distinct' }}
-
-    ),
-
-    {% set in_order = 'window in_order as (partition by row_key order by ' ~ order ~ (', is_sent' if truncates) ~ ', tie)' -%}
-    _states as (
-
-        select *, {{ resequencer._state_and_unknown_columns(asked) }} from _changes {{ in_order }}
-
-    ),
-
-    _periods as (
-
-        {{ resequencer._tracked_periods('_states', asked.track, in_order) if asked.track else 'select *, valid_from as starts from _states' }}
-
-    ),
-
-    _started as (
-
-        select *, {{ 'max(starts) over in_order' if asked.has_unreliable_times else 'starts' }} as period_from from _periods {{ in_order }}
-
-    )
-
+        window in_order as (partition by bucket, row_key order by {{ order }}, tie)
+    {%- endset -%}
+    {%- set in_order = 'window in_order as (partition by bucket, row_key order by ' ~ order ~ (', is_sent' if truncates) ~ ', tie)' -%}
+    {%- set changes = resequencer._with_truncates(compared, truncates, is_ended) if truncates else compared -%}
+    {%- set states = resequencer._with_kept_values(changes, asked, in_order) -%}
+    {%- set starts = 'starts' if asked.track else 'valid_from' -%}
     select
         *,
-        lead(period_from) over in_order as period_to,
+        {%- if asked.is_history and asked.has_unreliable_times %}
+        max({{ starts }}) over in_order as period_from,
+        if(lead(true) over in_order, greatest(max({{ starts }}) over in_order, lead({{ starts }}) over in_order), null) as period_to,
+        {%- elif asked.is_history %}
+        {{ starts }} as period_from,
+        lead({{ starts }}) over in_order as period_to,
+        {%- endif %}
         lead(false, 1, true) over in_order as is_current,
         row_number() over in_order as version_number
-    from _started
+    from ({{ resequencer._tracked_periods(states, asked.track, in_order) if asked.track else states }})
     {{ in_order }}
 {%- endmacro %}
 
-{% macro _with_truncates(versions, truncates, in_order) -%}
-    -- A version is followed by a delete if a truncate comes before the key's next version.
+{% macro _with_truncates(versions, truncates, is_ended) -%}
+    {#-
+        A version is followed by a delete if a truncate comes before the key's next version. That delete is not `is_sent`.
+        Spark gives up on a query after 100 passes of its analyzer, and each nested select takes about two. `lateral` restarts that count.
+    -#}
     select
-        row_key, tie, extra, is_sent,
-        if(is_sent, place, ended_by.place) as place,
-        if(is_sent, valid_from, ended_by.valid_from) as valid_from,
-        if(is_sent, own, null) as own,
-        is_deleted or not is_sent as is_deleted,
-        is_tied and is_sent as is_tied
-    from (
-        select *, array_min(filter(truncates, one -> one.place > place and (next_place is null or one.place <= next_place))) as ended_by
-        from (select *, lead(place) over in_order as next_place from {{ versions }} {{ in_order }}) as versions
-        cross join (select collect_set(struct(place, valid_from)) as truncates from ({{ truncates }})) as of_table
-    )
-    lateral view explode(if(is_deleted or ended_by is null, array(true), array(true, false))) copies as is_sent
+        bucket, row_key, tie, extra,
+        ended_by is null as is_sent,
+        ended_by is null and is_tied as is_tied,
+        coalesce(ended_by.place, place) as place,
+        if(ended_by is null, valid_from, ended_by.valid_from) as valid_from,
+        if(ended_by is null, own, null) as own,
+        ended_by is not null or is_deleted as is_deleted,
+        ended_by is not null or clears as clears,
+        if(next_place is null, truncates, null) as truncates
+    from ({{ truncates }}) as of_table
+    cross join lateral ({{ versions }}) as versions
+    lateral view explode(array_distinct(array(
+        null, array_min(filter(truncates, one -> if(is_deleted or one.place > next_place, false, {{ is_ended }})))
+    ))) copies as ended_by
 {%- endmacro %}
 
-{% macro _state_and_unknown_columns(asked) -%}
-    {#- A column that a version leaves as it was has its newest value since the last delete. -#}
-    {%- set values, unknown = {}, {} -%}
+{% macro _with_kept_values(versions, asked, in_order) -%}
+    {#- A column that a version leaves as it was has its newest value since the last delete. `_3` has that of column 3, in an array. -#}
+    {%- set values, unknown, newest = {}, {}, {} -%}
     {%- for name in asked.columns -%}
         {%- set value, is_kept = 'own.' ~ resequencer.backquoted(name), resequencer.keeps_earlier_value(name, asked) -%}
-        {%- set earlier -%}
-            (last(case when is_deleted or not ({{ is_kept }}) then struct(
-                not is_deleted as is_known, if(is_deleted, null, {{ value }}) as value
-            ) end, true) over in_order)
-        {%- endset -%}
+        {%- set alias = '_' ~ loop.index -%}
         {%- if name in asked.key -%}
             {%- do values.update({name: 'row_key.' ~ resequencer.backquoted(name)}) -%}
+        {%- elif is_kept -%}
+            {%- do newest.update({alias: 'if(' ~ is_kept ~ ', null, array(' ~ value ~ '))'}) -%}
+            {%- do values.update({name: 'get(nvl(' ~ alias ~ ', ' ~ alias ~ '_kept), 0)'}) -%}
+            {%- if name in asked.unchanged_when -%}
+                {%- do unknown.update({name: 'own.' ~ resequencer.backquoted('_unchanged_' ~ name) ~ ' and not size(' ~ alias ~ '_kept) <=> 1'}) -%}
+            {%- endif -%}
         {%- else -%}
-            {%- do values.update({name: 'if(' ~ is_kept ~ ', ' ~ earlier ~ '.value, ' ~ value ~ ')' if is_kept else value}) -%}
+            {%- do values.update({name: value}) -%}
         {%- endif -%}
-        {%- do unknown.update({
-            name: 'not is_deleted and own.' ~ resequencer.backquoted('_unchanged_' ~ name) ~ ' and ' ~ earlier ~ '.is_known is not true'
-        }) if name in asked.unchanged_when -%}
     {%- endfor -%}
-    {{ resequencer.struct_of(values) if values else 'own' }} as state,
-    {{ resequencer.names_where(unknown) }} as unknown_columns
+    select
+        *,
+        {{ resequencer.struct_of(values) if values else 'own' }} as state,
+        if(is_deleted, array(), {{ resequencer.names_where(unknown) }}) as unknown_columns
+    from (
+        select *{% for alias in newest %}, last(if(clears, array(), {{ alias }}), true) over in_order as {{ alias }}_kept{% endfor %}
+        from (select *{% for alias in newest %}, {{ newest[alias] }} as {{ alias }}{% endfor %} from ({{ versions }}))
+        {{ in_order }}
+    )
 {%- endmacro %}
 
 {% macro _tracked_periods(states, track, in_order) -%}
     {%- set tracked -%}struct(is_deleted{% for name in track %}, state.{{ resequencer.backquoted(name) }}{% endfor %}){%- endset -%}
     -- Neighbours with equal tracked values are one period. It has the start of the first and the values of the last.
     select * from (
-        select *, (last(if(is_first, struct(valid_from), null), true) over in_order).valid_from as starts
+        select
+            *,
+            collect_list(if(is_sent and not is_last, struct(extra, own), null)) over (partition by bucket, row_key, period) as inner_versions
         from (
-            select *, not lag(tracked) over in_order <=> tracked as is_first, not lead(tracked) over in_order <=> tracked as is_last
-            from (select *, {{ resequencer.exact_json(tracked) }} as tracked from {{ states }})
+            select
+                *,
+                (last(if(is_first, struct(valid_from), null), true) over in_order).valid_from as starts,
+                sum(int(is_first)) over in_order as period
+            from (
+                select *, not lag(tracked) over in_order <=> tracked as is_first, not lead(tracked) over in_order <=> tracked as is_last
+                from (select *, {{ resequencer.exact_json(tracked) }} as tracked from ({{ states }}))
+                {{ in_order }}
+            )
             {{ in_order }}
         )
-        {{ in_order }}
     )
     where is_last
 {%- endmacro %}

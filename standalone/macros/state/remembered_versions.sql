@@ -1,0 +1,213 @@
+{% macro with_remembered_versions(asked, stored, sender) -%}
+    {#-
+        CTEs that end in `_versions`: the rows of `_changes`, and in a later run the remembered versions of their keys.
+        `digest` is a hash of a version's values. `shape` is a hash of the arguments and types that it was read with.
+    -#}
+    {%- set shape = 'hash(' ~ resequencer.shape_of_values(asked, sender) ~ ', typeof(own), '
+        ~ resequencer.definition_hash(resequencer._ignored_columns(asked, stored)) ~ ')' -%}
+    {%- set bucket = 'pmod(' ~ resequencer.hash_of_key('row_key') ~ ', 1048576) as bucket' -%}
+    {%- set checksum = 'shiftright(xxhash64(of_values, is_deleted, string(valid_from), load, ' ~ shape ~ ', ' ~ stored.reading ~ '), 28)' -%}
+
+    {%- if not stored.types -%}
+    _versions as (
+
+        select
+            *, {{ resequencer._digest(asked, stored) }} as digest, false as is_stored, false as is_replaced
+            {%- if stored.remembers %},
+            {{ shape }} as shape,
+            struct(
+                sum({{ checksum }}) over whole as checksum, 0 as stored_count, {{ resequencer._newest_load() }} as load, load_type
+            ) as of_key
+            {%- endif %}
+        from (select *, {{ bucket }} from _changes distribute by bucket, row_key)
+        {{ 'window whole as (partition by bucket, row_key)' if stored.remembers }}
+
+    )
+    {%- else -%}
+    _both as (
+
+        select *, {{ bucket }} from (
+            select
+                row_key, own, notes, old_place, {{ checksum }} as checksum,
+                false as is_stored, 0 as stored_count, string(null) as remembered, string(null) as row_json,
+                place, is_deleted, valid_from, load, load_type, origin, {{ shape }} as shape
+            from _changes
+            union all
+            {{ resequencer._stored_rows(asked, stored, sender) }}
+        )
+
+    ),
+
+    {{ resequencer._rows_of_changed_keys(asked, stored) }},
+
+    _recalled as (
+
+        {{ resequencer._recalled_versions(asked, stored, sender) }}
+
+    ),
+
+    _versions as (
+
+        select *, is_stored and {{ resequencer._is_replaced(asked) }} as is_replaced
+        from _recalled
+        window of_place as (partition by bucket, row_key, place)
+
+    )
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _stored_rows(asked, stored, sender) -%}
+    {#- The model's rows in the columns of `_both`. A row of release 0.5.0 becomes a version without a place. -#}
+    {%- set own, notes, remembered = {}, {}, resequencer.stored_column('_remembered', stored) -%}
+    {%- for name in asked.own -%}
+        {%- do own.update({name: resequencer.stored_column(name, stored) if name in asked.columns else 'false'}) -%}
+    {%- endfor -%}
+    {%- for name in sender.get('notes', {}) -%}{%- do notes.update({name: resequencer.stored_column(name, stored)}) -%}{%- endfor -%}
+    select
+        {{ resequencer.struct_of(resequencer.named_columns(asked.key)) }},
+        {{ resequencer.struct_of(own) if own else 'null' }},
+        {{ resequencer.struct_of(notes) if notes else 'null' }},
+        {{ '_oldest' if stored.has_old_rows else 'null' }},
+        {{ 'if(is_current, -_checksum, 0), true, version_number' if asked.is_history else '-_checksum, true, 0' }},
+        {% if stored.has_old_rows -%}
+        nvl({{ remembered }}, to_json(array(struct(
+            is_deleted, transform(nvl({{ resequencer.stored_column('unknown_columns', stored) }}, array('')), name -> '_unchanged_' || name) as kept
+        ))))
+        {%- else %}{{ remembered }}{% endif %},
+        {{ 'null' if own else resequencer.exact_json('struct(*)') }},
+        null, is_deleted{{ ' or not is_current' if asked.is_history }}, null, null, null, null, null
+    from {{ this }}
+{%- endmacro %}
+
+{% macro _rows_of_changed_keys(asked, stored) -%}
+    {#- A key has changed if the checksum of its input rows differs from that of the last run. A new truncate changes all keys. -#}
+    {%- set changes_all = (not asked.is_history) | lower if stored.is_upgrade
+        else '(select has_new_truncate from _of_table)' if asked.truncated_when else 'false' -%}
+    {%- set lost = 'The input of ' ~ model.name ~ ' has lost rows of a key. Fix: restore them. A --full-refresh would lose their history.' -%}
+    _buckets as (
+
+        -- The number of buckets is limited, so they can be broadcast. Only their rows are shuffled.
+        select bucket, changes_all
+        from (select bucket, not min(is_stored) and sum(checksum) <> 0 as has_changed from _both group by bucket)
+        lateral view explode(array({{ changes_all }})) of_run as changes_all
+        where has_changed or changes_all
+
+    ),
+
+    _changed as (
+
+        select * from (
+            select /*+ broadcast(_buckets) */
+                *,
+                not min(is_stored) over whole and sum(checksum) over whole <> 0 as has_changed,
+                {%- if stored.has_old_rows %}
+                array_contains(
+                    collect_set(if(is_stored, null, old_place)) over whole, max(if(is_stored, old_place, null)) over whole
+                ) as has_oldest,
+                {%- endif %}
+                struct(
+                    sum(if(is_stored, 0, checksum)) over whole as checksum,
+                    max(stored_count) over whole as stored_count,
+                    {{ resequencer._newest_load() }} as load,
+                    max(load_type) over whole as load_type
+                ) as of_key
+            from _both inner join _buckets using (bucket)
+            window whole as (partition by bucket, row_key)
+        )
+        where case
+            when not has_changed and not changes_all then false
+            {%- if stored.has_old_rows %}
+            -- The input replaces the rows of release 0.5.0, if it still has the key's oldest change.
+            when is_stored and has_oldest then false
+            {%- if asked.is_history %}
+            when not has_oldest then if(has_changed or not is_deleted, raise_error({{ resequencer.text_literal(lost) }}), false)
+            {%- endif %}
+            {%- endif %}
+            else true
+        end
+
+    )
+{%- endmacro %}
+
+{% macro _recalled_versions(asked, stored, sender) -%}
+    {#- Unpacks each stored row into its remembered versions (with_memory). `one` is null for an input row. -#}
+    {%- set has_contents, own = asked.track or (sender and not asked.is_history), {} -%}
+    {%- for name in asked.own -%}
+        {%- set field, type = resequencer.backquoted(name), stored.types.get(name, '') -%}
+        {%- set is_kept -%}
+            array_contains(one.kept, {{ resequencer.text_literal(name) }}) or not array_contains(one.supplies, {{ resequencer.text_literal(name) }})
+        {%- endset -%}
+        {%- set value -%}
+            {%- if has_contents -%}
+            if(one.own is null, own.{{ field }}, {{ 'cast(one.own.' ~ field ~ ' as ' ~ type ~ ')' if resequencer.is_changed_by_json(type) else 'one.own.' ~ field }})
+            {%- else -%}
+            own.{{ field }}
+            {%- endif -%}
+        {%- endset -%}
+        {%- if name not in asked.columns -%}
+            {%- do own.update({name: '(' ~ is_kept ~ ' or ' ~ value ~ ') is true'}) -%}
+        {%- else -%}
+            {%- do own.update({name: 'if(' ~ is_kept ~ ', null, ' ~ value ~ ')' if name in asked.filled else value}) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- set example -%}
+        array(struct(
+            place, is_deleted, valid_from, load, origin, shape, 0L as digest, array('') as kept, array('') as supplies
+            {{- ', own, notes' if has_contents }}
+        ))
+    {%- endset -%}
+    select
+        bucket, row_key, of_key, is_stored,
+        {%- for name in ['place', 'valid_from', 'load', 'origin', 'shape'] %}
+        if(is_stored, one.{{ name }}, {{ name }}) as {{ name }},
+        {%- endfor %}
+        if(is_stored, one.is_deleted is true, is_deleted) as is_deleted,
+        if(is_stored, one.digest, {{ resequencer._digest(asked, stored) }}) as digest,
+        {{ 'coalesce(one.notes, notes) as ' if has_contents }}notes,
+        {{ resequencer.struct_of(own) if own else 'coalesce(own, ' ~ resequencer.from_exact_json('row_json', 'own') ~ ')' }} as own
+    from _changed
+    lateral view outer explode({{ resequencer.from_exact_json('remembered', example) }}) versions as one
+    where not is_stored or one is not null
+{%- endmacro %}
+
+{% macro _is_replaced(asked) -%}
+    {#-
+        SQL for whether the input's rows replace a stored version of their place. Without loaded_at, they always do.
+        With it, they do if the version's own load now gives other values, or if the version was read with other columns.
+    -#}
+    {%- if asked.loaded_at -%}
+        {%- set stored = 'collect_set(if(is_stored, digest, null)) over of_place' -%}
+        {%- set read = 'collect_set(if(is_stored, null, digest)) over ' -%}
+        (
+            size(array_except({{ read }} (partition by bucket, row_key, place, load), {{ stored }})) > 0
+            or shape <> max(if(is_stored, null, shape)) over of_place and size({{ read }} of_place) >= size({{ stored }})
+        ) is true
+    {%- else -%}
+        not min(is_stored) over of_place
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _newest_load() -%}
+    {#- A load time in the future would hide all loads until then. One day allows for times without a zone. -#}
+    max(if(load_type rlike '^(date|time)' and load > unix_micros(now() + interval 1 day), null, load)) over whole
+{%- endmacro %}
+
+{% macro _ignored_columns(asked, stored) -%}
+    {#- The chosen columns that only show loaded_at, which may cast its column. -#}
+    {%- set name = (modules.re.findall('(?i)^\\w+[(]([\\w`]+)(?: as \\w+)?[)]$', asked.loaded_at or '') + [asked.loaded_at or ''])[0] | trim('`') -%}
+    {%- set ignored = [] -%}
+    {%- for column, sql in (asked.columns or {name: name}).items() if stored.ignores_load and sql | string | trim('`') | lower == name | lower -%}
+        {%- do ignored.append(column) -%}
+    {%- endfor -%}
+    {%- do return(ignored) -%}
+{%- endmacro %}
+
+{% macro _digest(asked, stored) -%}
+    {%- set ignored, fields = resequencer._ignored_columns(asked, stored), {} -%}
+    {%- for name in asked.own if name not in ignored -%}{%- do fields.update({name: 'own.' ~ resequencer.backquoted(name)}) -%}{%- endfor -%}
+    {%- if ignored and not asked.own and modules.re.fullmatch('\\w+', ignored[0]) -%}
+        xxhash64(regexp_replace({{ resequencer.exact_json('own') }}, '(?i)"{{ ignored[0] }}":[^,}]*', ''))
+    {%- else -%}
+        xxhash64({{ resequencer.exact_json(resequencer.struct_of(fields) if ignored and fields else 'own') }})
+    {%- endif -%}
+{%- endmacro %}

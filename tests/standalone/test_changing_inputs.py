@@ -1,0 +1,132 @@
+"""Incremental models whose input, arguments, config or release changes between runs."""
+
+import pytest
+from tests.support.user_project import FILE_FORMAT, call, merged_by
+
+COLUMNS = "id int, n int, note string, load int"
+STATE = {"key": "id", "order_by": "n"}
+ORDER = {"sequence": "id", "number": "n", "arrived_at": "timestamp_seconds(load)", "bake_time": "1m"}
+HISTORY = ["id", "version_number"]
+
+
+def notes(user, model, more=""):
+    return user.rows(f"select id, n, note {more} from {{s}}.{model} order by all")
+
+
+def test_incremental_models_of_release_0_5_continue(user):
+    kept = [(1, 1, "old", 1), (1, 2, "new", 1), (1, 3, None, 1)]
+    table = user.append("changes", COLUMNS, [*kept, (2, 5, "lost", 1)])
+    cte = f"with own as (select *, array(n) as `__$n` from {user.schema}.changes) "
+    user.models(
+        latest=merged_by("id", on_schema_change="fail")
+        + call("latest_state", table, **STATE, ignore_nulls=True),
+        periods=merged_by(HISTORY) + call("state_history", table, **STATE),
+        of_cte=merged_by("id") + cte + call("latest_state", "'own'", **STATE),
+    )
+    with user.release("4a1f08d4"):
+        user.dbt("run")
+    user.dbt("compile")
+    assert user.spark.table(f"{user.schema}.latest").columns[-1] == "_definition"
+
+    user.replace("changes", COLUMNS, kept)
+    user.dbt("run")
+    assert "latest has already lost rows of 1 of its keys. Such a key's next change wins" in "".join(user.log)
+    assert notes(user, "latest") == [(1, 3, "new"), (2, 5, "lost")]
+
+    user.replace("changes", COLUMNS, [kept[0], (2, 4, None, 2)])
+    errors = user.errors("run")
+    assert "has lost rows of a key" in errors.pop("periods")
+    assert errors == {}
+    assert notes(user, "latest") == [(1, 3, "new"), (2, 4, "lost")]
+    assert notes(user, "of_cte", ", `__$n`") == [(1, 3, None, [3]), (2, 4, None, [4])]
+    assert len(notes(user, "periods")) == 4
+
+
+def test_an_incremental_model_follows_its_cursor_and_gains_a_column(user):
+    def run(*rows, flags=(), **arguments):
+        user.append("changes", COLUMNS, rows)
+        model = call("state_history", "source('raw', 'changes')", **STATE, **arguments)
+        user.models(periods=merged_by(HISTORY, on_schema_change="append_new_columns") + model)
+        return user.dbt("run", *flags)[0].node.compiled_code
+
+    (user.root / "models/sources.yml").write_text(
+        f"sources: [{{name: raw, schema: {user.schema}, tables: [{{name: changes, config: {{event_time: date_from_unix_date(load)}}}}]}}]"
+    )
+    cursor = {"loaded_at": "load", "lookback": 2}
+    sample = ["--sample", "{start: '1970-01-06', end: '1971-01-01'}"]
+    run((1, 1, "a", 1), (1, 2, "b", 9), flags=sample, columns=["n"], **cursor)
+    assert user.rows("select n from {s}.periods") == [(2,)]
+    run(**cursor)
+    assert notes(user, "periods") == [(1, 1, "a"), (1, 2, "b")]
+
+    query = run(
+        (1, 1, "a", 10), (2, 1, "in reach", 7), (3, 1, "too old", 6), (4, 1, "no load", None), **cursor
+    )
+    assert notes(user, "periods") == [(1, 1, "a"), (1, 2, "b"), (2, 1, "in reach"), (4, 1, "no load")]
+    if FILE_FORMAT == "delta":
+        assert "GreaterThanOrEqual(load,7)" in user.rows(f"explain formatted {query}")[0][0]
+    user.replace("changes", COLUMNS, [(3, 1, "restarted", 1)])
+    run((4, 1, "corrected", None), **cursor)
+    assert notes(user, "periods")[2:] == [(2, 1, "in reach"), (4, 1, "corrected")]
+    user.replace("changes", COLUMNS, [(3, 1, "restarted", 1)])
+    run(**cursor)
+    assert "load is below 10 in the whole input" in user.log[0]
+    run()
+    assert (3, 1, "restarted") in notes(user, "periods")
+
+
+def test_an_incremental_model_takes_a_correction_or_stops(user):
+    rows = [(1, 1, "a", 1), (1, 2, "null", 1), (1, 3, None, 1)]
+    table = user.append("changes", COLUMNS, rows)
+    ordered = f"select *, now() as created_at from ({call('resequence', table, **ORDER)})"
+    user.models(
+        ordered=merged_by("_row_key", merge_exclude_columns=["created_at"]) + ordered,
+        latest=merged_by("id", incremental_predicates=["DBT_INTERNAL_DEST.id = DBT_INTERNAL_SOURCE.id"])
+        + call("latest_state", table, **STATE, ignore_nulls=["note"]),
+        tracked=merged_by(HISTORY) + call("state_history", table, **STATE, track="note"),
+    )
+    user.dbt("run")
+    user.replace("changes", COLUMNS, rows[1:])
+    user.dbt("run", "--sample", "1 day", "--select", "ordered")
+
+    user.replace("changes", COLUMNS, [rows[0], (1, 2, None, 1), rows[2]])
+    errors = user.errors("run")
+    assert "would get shorter" in errors.pop("tracked")
+    assert errors == {}
+    assert notes(user, "ordered", ", release_position") == [(1, 1, "a", 1), (1, 2, None, 2), (1, 3, None, 3)]
+    assert notes(user, "latest") == [(1, 3, "a")]
+
+    user.replace("changes", COLUMNS, [*rows[1:], (1, 4, "d", 2), (None, 1, "e", 2)])
+    user.models(
+        tracked=merged_by(HISTORY) + call("state_history", table, **STATE),
+        pruned=merged_by("_row_key", incremental_predicates=["DBT_INTERNAL_DEST.load > 1"]) + ordered,
+        excluded=merged_by("_row_key", merge_exclude_columns=["VERDICT"]) + ordered,
+        partial=merged_by("id", merge_update_columns=["note"]) + call("latest_state", table, **STATE),
+        text_load=call("latest_state", table, **STATE, loaded_at="note"),
+        other_unit=call("latest_state", table, **STATE, loaded_at="load", lookback="1h"),
+    )
+    errors = user.errors("run")
+    for model, said in {
+        "ordered": 'The row: {"sequence":{"id":1},"number":1}',
+        "latest": "key column id is null",
+        "tracked": "was built with other arguments",
+        "pruned": "The config incremental_predicates",
+        "excluded": "stale values in verdict",
+        "partial": "The config merge_update_columns",
+        "text_load": "Its type is string",
+        "other_unit": "must be a whole number, because",
+    }.items():
+        assert said in errors[model]
+
+
+@pytest.mark.parametrize("type_", ["timestamp", "timestamp_ntz", "date"])
+def test_a_time_gives_the_same_cursor_in_every_time_zone(user, session_settings, type_):
+    value = f"cast('2026-07-08 02:30:00.000001' as {type_})"
+    session_settings({"spark.sql.session.timeZone": "America/New_York"})
+    ((cursor,),) = user.rows("select " + user.compiled(call("load_number", repr(value)))[0])
+    asked = {"loaded_at": "at", "lookback": "1d"}
+    (is_read,) = user.compiled(call("is_from_cursor_on", cursor, type=type_, asked=asked))
+    times = ", ".join(
+        f"cast({value} - interval 24 hours - interval {us} microseconds as {type_})" for us in (0, 1)
+    )
+    assert user.rows(f"select {is_read} from (select explode(array({times})) as at)") == [(True,), (False,)]
