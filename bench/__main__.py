@@ -8,13 +8,13 @@ import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-from bench import adapters, growth, history, macro, package, peers, releases, report, state
+from bench import adapters, change_log, growth, history, macro, package, peers, releases, report, state
 from bench.lake import ROOT, Lake
 from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "macro", "macro-growth", "macro-process", "state-relation", "state", "first-build", "first-run",
+    "macro", "macro-growth", "macro-process", "state-relation", "state", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "sort", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "soak",
 ]  # fmt: skip
@@ -60,6 +60,7 @@ def _measure(
         "macro-process": lambda: [macro.whole_process(lake.home, rounds)],
         "state-relation": lambda: [state.of_relation(lake, count, rounds)],
         "state": lambda: [state.of_ruleset(lake, count, rounds)],
+        "debezium": lambda: change_log.mirror(lake, count, rounds),
         "first-build": lambda: [package.first_build(lake.home, rounds, baseline)],
         "first-run": lambda: [releases.first_run(lake.home / "clone", rounds, baseline)],
         "stream": lambda: peers.against_streaming(lake, count, rounds),

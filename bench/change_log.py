@@ -1,0 +1,116 @@
+"""The cost of mirroring one table from a growing log of Debezium's events."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+
+from bench.lake import Lake, seconds
+from bench.macro import model_seconds, user_project
+from bench.measures import Measure, in_pairs, in_rounds
+
+KEYS, CHANGES = 50_000, 1_000
+_MODEL = """
+{{ config(materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='id') }}
+{{ resequencer.latest_state(resequencer.debezium('%s', table='customers', key='id', columns={
+    'id': 'int', 'name': 'text', 'email': 'text', 'balance': 'numeric(12,2)', 'born': 'date', 'updated_at': 'timestamptz', 'active': 'boolean'
+}), loaded_at='load') }}
+"""
+_EVENTS = """
+select {load} as load, to_json(struct(
+    null as before,
+    struct(
+        int(id * 7919 % {keys}) as id, 'name ' || id as name, md5(string(id)) || '@example.org' as email,
+        base64(unhex(lpad(hex(id), 8, '0'))) as balance, id % 20000 as born,
+        date_format(timestamp_seconds(1767225600 + id), "yyyy-MM-dd'T'HH:mm:ssX") as updated_at, id % 2 = 0 as active
+    ) as after,
+    struct(
+        '3.7.1.Final' as version, 'postgresql' as connector, 'shop' as name, 1767225600000 + id as ts_ms, 'false' as snapshot,
+        'shop' as db, to_json(array(string(id * 100), string(id * 100 + 8))) as sequence, 'public' as schema, 'customers' as table,
+        id as txId, id * 100 + 8 as lsn, null as xmin
+    ) as source,
+    null as transaction, 'u' as op, 1767225600100 + id as ts_ms, (1767225600100 + id) * 1000 as ts_us
+), map('ignoreNullFields', 'false')) as value
+from range({first}, {end})
+"""
+_NEWEST = """
+select newest.* from (
+    select max(struct(
+        source.lsn, after.id, after.name, after.email,
+        cast(bigint(conv(hex(after.balance), 16, 10)) * 0.01 as decimal(12, 2)) as balance,
+        date_from_unix_date(after.born) as born, timestamp(after.updated_at) as updated_at, after.active
+    )) as newest
+    from {log}
+    lateral view inline(array(from_json(value, 'source struct<lsn bigint>,
+        after struct<id int, name string, email string, balance binary, born int, updated_at string, active boolean>'))) event
+    where load = {load}
+    group by after.id
+)
+"""
+_MERGE = """
+merge into {log}_by_hand as old using ({newest}) as new on old.id = new.id
+when matched and new.lsn > old.lsn then update set *
+when not matched then insert *
+"""
+
+
+class _Mirror:
+    """A log, its model and a hand-written copy. The methods return seconds."""
+
+    def __init__(self, lake: Lake, name: str, count: int) -> None:
+        self._lake, self._name, self._log, self._load, self._count = lake, name, f"default.{name}_log", 0, 0
+        self._project = user_project(lake.home / name, _MODEL % self._log)
+        self._land(count)
+
+    def build(self) -> float:
+        self._lake.spark.sql(f"drop table if exists macro.{self._name}")
+        return model_seconds(self._lake, self._project)
+
+    def build_by_hand(self) -> float:
+        self._lake.spark.sql(f"drop table if exists {self._log}_by_hand")
+        return self._by_hand("create table {log}_by_hand using delta as {newest}")
+
+    def merge(self) -> float:
+        self._land(CHANGES)
+        return model_seconds(self._lake, self._project)
+
+    def merge_by_hand(self) -> float:
+        return self._by_hand(_MERGE)
+
+    def check(self) -> None:
+        digest = (
+            "select count(*), bit_xor(xxhash64(id, name, email, balance, born, updated_at, active)) from "
+        )
+        tables = (f"macro.{self._name}", f"{self._log}_by_hand")
+        own, other = (self._lake.spark.sql(digest + name).head() for name in tables)
+        if own != other or not own[0]:
+            raise SystemExit("The model and the merge gave different tables.")
+
+    def _by_hand(self, statement: str) -> float:
+        newest = _NEWEST.format(log=self._log, load=self._load)
+        return seconds(partial(self._lake.spark.sql, statement.format(log=self._log, newest=newest)))
+
+    def _land(self, count: int) -> None:
+        self._load, self._count = self._load + 1, self._count + count
+        events = _EVENTS.format(load=self._load, keys=KEYS, first=self._count - count, end=self._count)
+        self._lake.spark.sql(events).write.format("delta").mode("append").saveAsTable(self._log)
+
+
+def mirror(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
+    """debezium-first, debezium-growth, debezium-merge: a first load, and small loads after a small load."""
+    short, long = _Mirror(lake, "short", count // 10), _Mirror(lake, "long", count)
+    short.build()
+    short.build_by_hand()
+    pairs = in_pairs(long.build, long.build_by_hand, rounds, warm_up=0)
+    yield Measure("debezium-first", f"a first load of {count:,} events", "a hand-written one", pairs, 4)
+
+    # The run after the first load reads that load again.
+    sides = {"short": short.merge, "long": long.merge, "merge": long.merge_by_hand}
+    _, *times = in_rounds(sides, rounds + 1, warm_up=0)
+    long.check()
+    for row, side, against, target in (
+        ("growth", "short", f"after {count // 10:,}", 1.3),
+        ("merge", "merge", "a hand-written merge", 3),
+    ):
+        pairs = [(one["long"], one[side]) for one in times]
+        yield Measure(f"debezium-{row}", f"{CHANGES:,} events after {count:,}", against, pairs, target)
