@@ -15,12 +15,12 @@
     {%- do resequencer.check_argument(is_valid, 'relation', relation, 'a ref(), a source() or the name of a table or CTE') -%}
 {%- endmacro %}
 
-{% macro list_argument(name, value) -%}
+{% macro list_argument(name, value, wanted='a column or a list of columns, in quotes') -%}
     {#- A column, a list of columns or none, as a list. -#}
     {%- set items = [] if value is none else [value] if value is string else value -%}
     {%- set is_valid = items is defined and items is sequence and items is not mapping
         and items | select('string') | map('trim') | select | list | length == items | length -%}
-    {%- do resequencer.check_argument(is_valid, name, value, 'a column or a list of columns, in quotes') -%}
+    {%- do resequencer.check_argument(is_valid, name, value, wanted) -%}
     {%- do return(items | list) -%}
 {%- endmacro %}
 

@@ -15,6 +15,15 @@
     {%- do return(resequencer.is_building() and is_name and not resequencer.is_cte(relation)) -%}
 {%- endmacro %}
 
+{% macro can_check_input(relation) -%}
+    {#- Whether this build creates the model from its whole input. Only such a build spends a query on first mistakes. -#}
+    {%- do return(resequencer.can_be_queried(relation) and not is_incremental() and not resequencer.is_partial_run()) -%}
+{%- endmacro %}
+
+{% macro warn_of_input(text) -%}
+    {%- do exceptions.warn(model.name ~ ': ' ~ text) -%}
+{%- endmacro %}
+
 {% macro types_of_columns(relation) -%}
     {#- {name: type}, in the order of the columns. -#}
     {%- set types = {} -%}

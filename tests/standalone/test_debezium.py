@@ -2,14 +2,21 @@
 
 import json
 import random
+from base64 import b64encode
 
 import pytest
-from tests.support.change_events import CAPTURED, assert_same_table, captured, debezium
+from tests.support.change_events import CAPTURED, assert_same_table, captured, debezium, event
 from tests.support.outside import needs_outside_data
 from tests.support.user_project import call, merged_by
 
 NOTES = {"id": "int", "value": "text", "payload": "json"}
 PLACEHOLDER = "__debezium_unavailable_value"
+
+
+def encoded(number):
+    return b64encode(number.to_bytes(20, signed=True)).decode()
+
+
 # A type, a value as it is sent, its text in Spark, and an unreadable value.
 ENCODINGS = [
     ("int", -1, "-1", 2**31),
@@ -18,6 +25,8 @@ ENCODINGS = [
     ("numeric(4)", "AIA=", "128", "12"),
     ("numeric(38)", "tMSzV6V5O4X2dd3AAAAAAQ==", "-" + "9" * 38, "f///" * 8),
     ("numeric(9,1)", {"scale": 2, "value": "Cg=="}, "0.1", {"scale": 2, "value": "Cw=="}),
+    ("decimal(65,30) as decimal(38,10)", encoded(-123456789 * 10**30), "-123456789.0000000000", encoded(1)),
+    ("numeric(6,1)", 2580, "2580.0", 1.25),
     ("date", -1, "1969-12-31", -2147472692),
     ("timestamp", 1, "1970-01-01 00:00:00.000001", 9223372036825200000),
     ("datetime", 1000, "1970-01-01 00:00:01", 2**62),
@@ -28,12 +37,6 @@ ENCODINGS = [
 ]
 
 
-def event(op, place, sent=1, **row):
-    """`place` is an LSN, or fields of the source."""
-    source = {"db": "shop", "table": "notes"} | (place if isinstance(place, dict) else {"lsn": place})
-    return json.dumps({"before" if op == "d" else "after": row, "source": source, "op": op, "ts_ms": sent})
-
-
 def wrapped(text):
     return f'{{"schema": {{"type": "struct"}}, "payload": {text}}}'
 
@@ -42,9 +45,11 @@ def binlog(file, pos, row=0):
     return {"file": f"db1-bin.{file}", "pos": pos, "row": row}
 
 
-def reader(user, columns):
+def reader(user, columns, table="notes", deleted_when=None, **more):
     """A function that gives the latest state of some events. It passes them as bytes."""
-    (query,) = user.compiled(call("latest_state", debezium("'events'", "notes", "id", columns)))
+    (query,) = user.compiled(
+        call("latest_state", debezium("'events'", table, "id", columns, **more), deleted_when=deleted_when)
+    )
 
     def read(shown, *events):
         rows = ", ".join("(null)" if text is None else f"(x'{text.encode().hex()}')" for text in events)
@@ -107,14 +112,18 @@ def test_envelopes_and_their_order(user):
         event("u", binlog(1, 4, 9), id=5), event("u", binlog(1, 4, 10), id=5, value="new"),
         # A blocking snapshot has the position of the last change.
         event("c", 10, sent=1, id=6), event("r", 10, sent=2, id=6, value="new"),
-    ) == dict.fromkeys(range(1, 7), ("new", ["payload"]))  # fmt: skip
+        # An insert is logged, and then waits for the transaction that deletes its key.
+        event("d", {"lsn": 92, "sequence": '["5","92"]'}, id=7), event("c", {"lsn": 28, "sequence": '["99","28"]'}, id=7, value="new"),
+        # A compressed transaction has one position.
+        event("u", binlog(1, 4, 1), sent=1, id=8), event("u", binlog(1, 4, 0), sent=2, id=8, value="new"),
+    ) == dict.fromkeys(range(1, 9), ("new", ["payload"]))  # fmt: skip
 
     for bad, said in [
         ('{"after": {"id": 1', 'no readable envelope.*"after"'),
         ('{"id": 1, "payload": null}', "no readable envelope"),
         (event("u", None, id=1), "no readable position"),
         (event("u", 2, id="one"), 'no readable key id.*"one"'),
-        (event("u", {"lsn": 2, "db": "other"}, id=1), "matches both shop.notes and other.notes"),
+        (event("t", {"lsn": 2, "db": "other"}), "matches both shop.notes and other.notes"),
     ]:
         with pytest.raises(Exception, match=said):
             read("value", event("c", 1, id=1), bad)
@@ -132,6 +141,44 @@ def test_a_value_is_decoded_or_named_in_read_error(user, session_settings, ansi)
     assert set(found[2][1:]) == {None}
     for name in names:
         assert f"{name} cannot be read as {types[name]}: " in found[2][0]
+
+
+def test_a_soft_delete_keeps_values_that_have_another_placeholder(user):
+    connector = {"unavailable.value.placeholder": "it's the same"}
+    read = reader(user, NOTES | {"gone": "boolean"}, deleted_when="gone", connector=connector)
+    changes = (event("u", lsn, id=1, value="it's the same", gone=lsn == 2) for lsn in (2, 3))
+    assert read("value, is_deleted", event("c", 1, id=1, value="large"), *changes) == {1: ("large", False)}
+
+
+def test_a_truncate_of_one_of_several_tables_needs_a_scope(user):
+    events = [
+        event("r", {"lsn": 1, "table": name}, id=id_) for id_ in (1, 2) for name in ("notes", f"notes_{id_}")
+    ]
+    events.append(event("t", {"lsn": 2, "table": "notes_1"}))
+    for scope, is_deleted in (("own_table", False), ("all_tables", True)):
+        read = reader(user, NOTES, "notes*", truncate_scope=scope)
+        assert read("is_deleted", *events) == {1: (True,), 2: (is_deleted,)}
+    with pytest.raises(Exception, match=r"notes_1 was truncated.*truncate_scope"):
+        reader(user, NOTES, "notes*")("is_deleted", *events)
+
+
+def test_flattened_events_without_added_fields_follow_order_by(user):
+    read = reader(user, {"id": "int", "op": "text", "total": "numeric(30,2)"}, None, order_by="length(value)")
+    total = "12345678901234567890.12"
+    events = f'{{"id": 1, "op": "d", "source": "web", "total": {total}}}', '{"id": 1, "op": "x"}'
+    assert read("op, string(total)", *events) == {1: ("d", total)}
+
+
+def test_other_settings_of_the_connector_are_refused_or_leave_no_trace(user):
+    def model(connector):
+        return merged_by("id") + call(
+            "latest_state", debezium("'events'", "notes", "id", NOTES, connector=connector)
+        )
+
+    user.models(plain=model({}), secret=model({"database.password": "hunter2"}))
+    assert len({one.node.compiled_code for one in user.dbt("compile")}) == 1
+    user.models(secret=model({"transforms.unwrap.delete.handling.mode": "drop"}))
+    assert "drops deletes" in user.refusal("parse")
 
 
 def test_an_unknown_type_is_refused(user):

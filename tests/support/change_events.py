@@ -29,9 +29,17 @@ def captured(name):
     return gzip.decompress((SHARED / f"data/debezium/{name}.jsonl.gz").read_bytes()).splitlines()
 
 
-def debezium(relation, table, key, columns):
+def debezium(relation, table, key, columns, **more):
     """Jinja for the events of a table. `relation` is Jinja."""
-    return f"resequencer.debezium({relation}, table={table!r}, key={key!r}, columns={columns!r})"
+    named = "".join(f", {name}={value!r}" for name, value in more.items())
+    return f"resequencer.debezium({relation}, table={table!r}, key={key!r}, columns={columns!r}{named})"
+
+
+def event(op, place, sent=1, before=None, **row):
+    """A made-up event. `place` is an LSN, or fields of the source."""
+    source = {"db": "shop", "table": "notes"} | (place if isinstance(place, dict) else {"lsn": place})
+    images = {"before": row} if op == "d" else {"before": before, "after": row}
+    return json.dumps(images | {"source": source, "op": op, "ts_ms": sent})
 
 
 def assert_same_table(rows, truth, key, columns, events):

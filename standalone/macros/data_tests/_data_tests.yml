@@ -50,3 +50,9 @@ macros:
       - {name: from_column, type: string, description: "The start of a period. The default is valid_from."}
       - {name: to_column, type: string, description: "Its end. The default is valid_to."}
       - {name: order_by, type: "optional[string]", description: "The order of the periods, if their starts do not ascend."}
+  - name: test_events_are_readable
+    description: "Data test: a model of debezium() has rows, and each declared column has readable values."
+    arguments:
+      - {name: model, type: relation, description: The state table.}
+      - {name: events, type: "optional[relation]", description: "The input. If that is empty, the model may be empty too."}
+      - {name: may_be_in_1970, type: "list[string]", description: The timestamp columns that really have times in early 1970.}

@@ -53,7 +53,7 @@
         inline() makes every reader ask for all columns. The readers then share one shuffle, and the JSON is parsed once.
     -#}
     {%- set key -%}
-        array({% for name in asked.key %}_fields[{{ resequencer.text_literal(name) }}]{{ ', ' if not loop.last }}{% endfor %})
+        if(_fault is not null, raise_error(_fault), array({% for name in asked.key %}_fields[{{ resequencer.text_literal(name) }}]{{ ', ' if not loop.last }}{% endfor %}))
     {%- endset -%}
     select inline(array(struct(*))) from (
         {%- if asked.needs_all_events or stored.is_upgrade %}
@@ -78,7 +78,7 @@
 
 {% macro _debezium_truncates(valid_from) -%}
     select if(_op = 't', {{ resequencer._final_place('_log', 1) }}, null) as place, if(_op = 't', {{ valid_from }}, null) as valid_from, _table as scope
-    from _events
+    from {{ '_needed' if valid_from in ['_changed_at', 'boolean(null)'] else '_events' }}
 {%- endmacro %}
 
 {% macro _with_placed_snapshots(versions) -%}

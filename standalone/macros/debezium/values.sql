@@ -1,93 +1,125 @@
-{% macro debezium_value(text, column, type) -%}
-    {#- SQL that reads a field's JSON text as a type of PostgreSQL or MySQL, in the connector's default encoding. A bad value is null. -#}
-    {%- set sizes = modules.re.findall('[(,]\\s*([0-9]+)', type | string) | map('int') | list -%}
-    {%- set kind = resequencer._kind_of_type(type) -%}
-    {%- set whole = 'try_cast(' ~ text ~ ' as bigint)' -%}
-    {%- do resequencer.check_argument(kind, 'columns.' ~ column, type, 'a type of PostgreSQL or MySQL, or text for the value as it is sent') -%}
-
-    {%- if kind == 'array' -%}
-        {%- set items, item = 'from_json(' ~ text ~ ", 'array<string>')", resequencer.debezium_value('_item', column, (type | trim)[:-2]) -%}
-        if(exists({{ items }}, _item -> _item is not null and {{ item }} is null), null, transform({{ items }}, _item -> {{ item }}))
-    {%- elif kind == 'decimal' -%}
-        {{ resequencer._debezium_decimal(text, [19, 2] if type | lower == 'money' else sizes) }}
-    {%- elif kind == 'unsigned' -%}
-        cast({{ whole }} + if({{ whole }} < 0, 18446744073709551616, 0) as decimal(20, 0))
-    {%- elif kind == 'date' -%}
-        case when {{ whole }} between -719162 and 2932896 then date_from_unix_date(int({{ whole }})) end
-    {%- elif kind in ['timestamp', 'datetime'] -%}
-        {#- A time with a zone is text. Any other counts milliseconds if it has up to three digits, or else microseconds. -#}
-        {%- set unit = 1000 if (sizes + [0 if kind == 'datetime' else 6])[0] <= 3 else 1 -%}
-        case
-            when {{ text }} rlike '^[0-9]{4}-.*T' then try_cast({{ text }} as timestamp)
-            when {{ whole }} between {{ -62135596800000000 // unit }} and {{ 253402300799999999 // unit }}
-                then timestamp_micros({{ whole }} * {{ unit }})
-        end
-    {%- elif kind == 'time' -%}
-        {%- set us = 'abs(' ~ whole ~ ') * if(_is_mysql, 1, ' ~ (1000 if (sizes + [6])[0] <= 3 else 1) ~ ')' -%}
-        case when {{ whole }} between -3020400000000 and 3020400000000 then replace(format_string(
-            '%s%02d:%02d:%02d.%06d', if({{ whole }} < 0, '-', ''),
-            {{ us }} div 3600000000, {{ us }} div 60000000 % 60, {{ us }} div 1000000 % 60, {{ us }} % 1000000
-        ), '.000000') end
-    {%- elif kind == 'binary' or (kind == 'bit' and sizes > [1]) -%}
-        try_to_binary({{ text }}, 'base64')
-    {%- else -%}
-        try_cast({{ text }} as {{ 'boolean' if kind == 'bit' else kind }})
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro is_debezium_placeholder(text, type) -%}
-    {#- SQL for whether PostgreSQL has left out a large, unchanged value. It is empty for a type without large values. -#}
-    {%- set word, base64 = '__debezium_unavailable_value', 'X19kZWJleml1bV91bmF2YWlsYWJsZV92YWx1ZQ==' -%}
-    {%- set kind = resequencer._kind_of_type(type) -%}
-    {%- set forms = {
-        'string': [word, '{"' ~ word ~ '":"' ~ word ~ '"}'],
-        'binary': [base64],
-        'array': ['["' ~ word ~ '"]', '["' ~ base64 ~ '"]', '[' ~ word.encode() | join(',') ~ ']', '["b68a35a7-17ad-35b3-af2a-ae46edb4545a"]'],
-    }.get(kind) -%}
-    {%- if forms -%}
-        {{ 'regexp_replace(' ~ text ~ ", r'\\s', '')" if kind == 'array' else text }} in ('{{ forms | join("', '") }}')
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro _kind_of_type(type) -%}
-    {%- set name = modules.re.sub('[(].*[)]', ' ', type | lower).split() | join(' ') -%}
-    {%- for kind, names in {
-        'array': '.*\\[\\]',
-        'smallint': 'smallint|int2|smallserial|tinyint( unsigned)?',
-        'int': 'int|integer|int4|serial|mediumint( unsigned)?|smallint unsigned|year',
-        'bigint': 'bigint|int8|bigserial|oid|(int|integer) unsigned|interval',
-        'unsigned': 'bigint unsigned',
-        'float': 'real|float4',
-        'double': 'double( precision)?|float8?',
-        'decimal': '(numeric|decimal)( unsigned)?|money',
-        'boolean': 'bool(ean)?',
-        'bit': 'bit',
-        'date': 'date',
-        'datetime': 'datetime',
-        'timestamp': 'timestamp(tz| with(out)? time zone)?',
-        'time': 'time( without time zone)?',
-        'binary': 'bytea|(var)?binary|(tiny|medium|long)?blob',
-        'string': '(tiny|medium|long|ci)?text|n?(var|bp)?char|character( varying)?|uuid|jsonb?|xml|enum|set|hstore|ltree'
-            ~ '|inet|cidr|macaddr8?|timetz|time with time zone|(int4|int8|num|ts|tstz|date)range',
-    }.items() if modules.re.fullmatch(names, name) -%}
-        {%- do return(kind) -%}
+{% macro decoded_events(envelopes, events, stops=true) -%}
+    {#-
+        Adds the declared columns to the envelopes. A bad value is null, and a bad key `stops` the query.
+        A view's text has a limited length. So each decoder is written once, and fills an array for all its columns.
+    -#}
+    {%- set groups, values = {}, {} -%}
+    {%- for column in events.columns -%}
+        {%- set text, decoder = '_sent[' ~ resequencer.text_literal(column.name) ~ ']', resequencer._decoder_of(column) -%}
+        {%- set items = 'from_json(' ~ text ~ ", 'array<string>')" -%}
+        {%- set group = '_' ~ decoder ~ ('_arrays' if column.is_array else 's') -%}
+        {%- set decoded = group ~ '[' ~ groups.get(group, []) | length ~ ']' if decoder else items if column.is_array else text -%}
+        {%- if decoder -%}{%- do groups.update({group: groups.get(group, []) + [column]}) -%}{%- endif -%}
+        {%- set value -%}
+            {%- if column.is_array and column.kind != 'string' -%}
+                {%- set typed = 'transform(' ~ decoded ~ ', _item -> ' ~ resequencer._typed_value('_item', column, events) ~ ')' -%}
+                if(size(array_compact({{ typed }})) = size(array_compact({{ items }})), {{ typed }}, null)
+            {%- else -%}
+                {{ resequencer._typed_value(decoded, column, events) }}
+            {%- endif -%}
+        {%- endset -%}
+        {%- set error = 'raise_error(' ~ resequencer.text_literal(resequencer.unreadable_key_error(column.name)) ~ " || left(nvl(to_json(_fields), ''), 1000))" -%}
+        {%- do values.update({column.name: 'coalesce(' ~ value ~ ", if(_op = 't', null, " ~ error ~ '))' if stops and column.name in events.key else value}) -%}
     {%- endfor -%}
-    {%- do return(none) -%}
+    {%- set field = 'name string, parameters struct<scale string>' -%}
+    select {% for name in values %}{{ values[name] }} as {{ resequencer.backquoted(name) }}, {% endfor %}*
+    from (
+        select *
+            {%- for group, columns in groups.items() %},
+            {{ resequencer._decoded_group(columns) }} as {{ group }}
+            {%- endfor %}
+        from {{ envelopes }}
+        lateral view inline(array(struct(
+            {#- A delete has made-up values beside the key. #}
+            map_filter(_fields, (name, text) -> name in ({{ resequencer.text_literals(events.key) }}) or _op <> 'd' and not (
+                {{ resequencer._is_placeholder('text', events) }}
+            )) as _sent,
+            map_from_entries(transform(
+                from_json(_schema, 'array<struct<field string, {{ field }}, items struct<{{ field }}>>>'),
+                one -> (one.field, concat_ws('', substring_index(nvl(one.items.name, one.name), '.', -1), one.parameters.scale, one.items.parameters.scale))
+            )) as _encodings
+        ))) of_event
+    )
 {%- endmacro %}
 
-{% macro _debezium_decimal(text, sizes) -%}
-    {#- The digits are a two's complement number in base64. A numeric without a precision sends its scale beside them. Nothing is rounded. -#}
-    {%- set precision, scale = (sizes + [0])[:2] if sizes else [38, 18] -%}
-    {%- set own_scale = 'coalesce(try_cast(get_json_object(' ~ text ~ ", '$.scale') as int), " ~ (scale if sizes else 'if(_is_mysql, 0, null)') ~ ')' -%}
-    {%- set base64 = 'coalesce(get_json_object(' ~ text ~ ", '$.value'), nullif(" ~ text ~ ", ''))" -%}
-    {%- set bytes = 'hex(try_to_binary(if(length(' ~ base64 ~ ') % 4 = 0, ' ~ base64 ~ ", null), 'base64'))" -%}
-    try_cast(aggregate(
-        regexp_extract_all({{ bytes }}, '..', 0),
-        cast(if({{ bytes }} >= '8', -1, 0) as decimal(38, 0)),
-        {#- Multiplying by 256 at once would overflow for the lowest numbers of 38 digits. #}
-        (_digits, _byte) -> try_add(try_multiply(_digits, 128), try_add(try_multiply(_digits, 128), int(conv(_byte, 16, 10)))),
-        _digits -> case
-            when _digits = 0 or endswith(string(_digits), repeat('0', {{ own_scale }} - {{ scale }})) then concat(_digits, 'E', -{{ own_scale }})
-        end
-    ) as decimal({{ [precision, 38] | min }}, {{ scale }}))
+{% macro unreadable_key_error(name) -%}
+    {%- do return('A change event has no readable key ' ~ name ~ '. Fix: correct the arguments, or filter it out of the input: ') -%}
+{%- endmacro %}
+
+{% macro debezium_notes(events) -%}
+    {#- The result's columns that name the faults of a row. -#}
+    {%- set read_error -%}
+        nullif(concat_ws('; ', map_values(transform_values(map(
+            {%- for column in events.columns if column.kind != 'string' or column.is_array -%}
+            {{ resequencer.text_literal(column.name) }}, nvl2({{ resequencer.backquoted(column.name) }}, null, {{ resequencer.text_literal(events.types[column.name]) }}), {% endfor -%}
+        '', string(null)), (_name, _type) -> _name || ' cannot be read as ' || _type || ': ' || left(rtrim(_sent[_name]), 200)))), '')
+    {%- endset -%}
+    {%- do return({
+        'absent_columns': 'array_except(array(' ~ resequencer.text_literals(events.types) ~ '), map_keys(_fields))', 'read_error': read_error,
+    }) -%}
+{%- endmacro %}
+
+{% macro placeholder_flags(events) -%}
+    {#- SQL for an array with a flag for each column of `events.large`: whether PostgreSQL has left out its unchanged value. -#}
+    transform(array({{ resequencer.text_literals(events.large or ['']) }}), name -> {{ resequencer._is_placeholder('_fields[name]', events) }})
+{%- endmacro %}
+
+{% macro _is_placeholder(text, events) -%}
+    {%- set word = resequencer.text_literal(events.settings.placeholder) -%}
+    {%- set has_arrays = events.columns | selectattr('is_array') | list -%}
+    ({{ 'if(startswith(' ~ text ~ ", '['), regexp_replace(" ~ text ~ ", '[^!-~]', ''), " ~ text ~ ')' if has_arrays else text }} in (
+        {{ word }}, to_json(map({{ word }}, {{ word }}))
+        {%- if events.columns | selectattr('kind', 'eq', 'binary') | list %}, base64({{ word }}), lower(hex({{ word }})){% endif %}
+        {%- if has_arrays %},
+        to_json(array({{ word }})), to_json(array(base64({{ word }}))), '["b68a35a7-17ad-35b3-af2a-ae46edb4545a"]',
+        '[95,95,100,101,98,101,122,105,117,109,95,117,110,97,118,97,105,108,97,98,108,101,95,118,97,108,117,101]'
+        {%- endif %}
+    )) is true
+{%- endmacro %}
+
+{% macro _decoder_of(column) -%}
+    {%- do return(
+        '' if column.kind in ['string', 'boolean', 'binary', 'bits']
+        else 'instant' if column.kind in ['date', 'timestamp'] else 'time' if column.kind == 'time' else 'number'
+    ) -%}
+{%- endmacro %}
+
+{% macro _decoded_group(columns) -%}
+    {#- The schema of an event decides a value's encoding. Without one, the declared type and the connector's settings do. -#}
+    {%- set name = resequencer._decoder_of(columns[0]) -%}
+    {%- set decoder = {'number': resequencer.decoded_numbers, 'instant': resequencer.decoded_instants, 'time': resequencer.decoded_times}[name] -%}
+    {%- set listed -%}
+        array({% for column in columns -%}
+            array({{ resequencer.text_literal(column.name) }}, {{ column.encoding }}{{ ", '" ~ column.scale ~ "'" if column.scale is not none }})
+            {{- ', ' if not loop.last }}
+        {%- endfor %})
+    {%- endset -%}
+    {%- set of_schema = '_encodings[listed[0]]' if name == 'number' else "nullif(_encodings[listed[0]], '')" -%}
+    {%- set facts = 'coalesce(' ~ of_schema ~ ', listed[1]) as encoding, int(get(listed, 2)) as scale' -%}
+    {%- if columns[0].is_array -%}
+        {%- set items -%}
+            transform(from_json(_sent[listed[0]], 'array<string>'), item -> (item || if(contains(_sent[listed[0]], '"'), '', ' ') as text, {{ facts }}))
+        {%- endset -%}
+        transform({{ listed }}, listed -> {{ decoder(items) }})
+    {%- else -%}
+        {{ decoder('transform(' ~ listed ~ ', listed -> (_sent[listed[0]] as text, ' ~ facts ~ '))') }}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _typed_value(decoded, column, events) -%}
+    {%- if column.kind in ['string', 'time'] -%}
+        {{ decoded }}
+    {%- elif column.kind == 'timestamp' -%}
+        timestamp_micros({{ decoded }})
+    {%- elif column.kind == 'date' -%}
+        date_from_unix_date(int(floor({{ decoded }} / 86400000000BD)))
+    {%- elif column.kind == 'binary' and events.settings.bytes == 'hex' -%}
+        try_to_binary({{ decoded }}, 'hex')
+    {%- elif column.kind in ['binary', 'bits'] -%}
+        try_to_binary(translate({{ decoded }}, '-_', '+/'), 'base64')
+    {%- elif column.kind == 'unsigned' -%}
+        cast(pmod(try_cast({{ decoded }} as decimal(21,0)), 18446744073709551616) as decimal(20,0))
+    {%- else -%}
+        try_cast({{ decoded }} as {{ column.result }})
+    {%- endif -%}
 {%- endmacro %}

@@ -42,7 +42,7 @@
     _of_table as (
 
         {% set all_truncates = resequencer._all_truncates(truncates, asked, stored) -%}
-        {{ sender.with_checked_tables(all_truncates, asked) if sender else all_truncates }}
+        {{ sender.with_checked_tables(all_truncates, asked.events) if sender else all_truncates }}
 
     )
     {%- endif -%}

@@ -5,7 +5,7 @@
     -#}
     {%- set shape = 'hash(' ~ resequencer.shape_of_values(asked, sender) ~ ', typeof(own), '
         ~ resequencer.definition_hash(resequencer._ignored_columns(asked, stored)) ~ ')' -%}
-    {%- set bucket = 'pmod(' ~ resequencer.hash_of_key('row_key') ~ ', 1048576) as bucket' -%}
+    {%- set bucket = resequencer.hash_of_key('row_key') ~ ' & 1048575 as bucket' -%}
     {%- set checksum = 'shiftright(xxhash64(of_values, is_deleted, string(valid_from), load, ' ~ shape ~ ', ' ~ stored.reading ~ '), 28)' -%}
 
     {%- if not stored.types -%}

@@ -19,7 +19,7 @@
     -#}
     {%- set stored = {
         'remembers': resequencer.is_incremental_model() or resequencer.is_incremental_run(),
-        'definition': sender.definition if sender else resequencer.definition_hash(asked.key, asked.order_by, asked.truncated_when, asked.track),
+        'definition': resequencer.definition_hash(*(sender.definition or [asked.key, asked.order_by, asked.truncated_when, asked.track])),
         'reading': resequencer.definition_hash(
             relation | string, resequencer.shape_of_values(asked, sender), asked.loaded_at, config.get('on_schema_change') or 'ignore'
         ),

@@ -1,0 +1,115 @@
+{% macro warn_of_first_mistakes(events) -%}
+    {#- Decodes a sample of the table's events before the model is created. Only a suspicion or a wildcard causes a further query. -#}
+    {%- set sample = resequencer._sample_of_events(events) -%}
+    {%- if sample.get('fault') -%}
+        {%- do exceptions.raise_compiler_error(sample.fault) -%}
+    {%- endif -%}
+
+    {%- if not sample.event_count -%}
+        {%- set others = resequencer._tables_of_events(dict(events, tables=[]), 'limit 10000') -%}
+        {%- if others -%}
+            {%- do resequencer.warn_of_input('No event matches table=' ~ events.tables ~ '. Fix: give one of ' ~ others[:20] | join(', ') ~ '.') -%}
+        {%- endif -%}
+    {%- elif events.tables and not sample.names_table -%}
+        {%- do resequencer.warn_of_input('The events name no table, so all are read. Fix: leave out table, and filter the input by topic.') -%}
+    {%- elif '*' in events.tables | join -%}
+        {%- do log(model.name ~ ' reads these tables: ' ~ resequencer._tables_of_events(events) | join(', '), info=true) -%}
+    {%- elif sample.is_snapshot and events.tables -%}
+        {%- do resequencer._warn_of_partitions(events) -%}
+    {%- endif -%}
+
+    {%- if sample.get('lacks_deletes') -%}
+        {%- do resequencer.warn_of_input(
+            "The flattened events carry no deletes, so deleted rows stay. Fix: set the transform's delete.tombstone.handling.mode to rewrite."
+        ) -%}
+    {%- endif -%}
+    {%- if sample.get('shares_key') -%}
+        {%- do resequencer.warn_of_input('Different rows of one snapshot share key=' ~ events.key ~ '. Fix: give all columns of the primary key.') -%}
+    {%- endif -%}
+    {%- for column in events.columns if sample.get('fields') -%}
+        {%- do resequencer._warn_of_column(column, sample.columns[loop.index0], sample.fields, events) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _sample_of_events(events) -%}
+    {%- set envelopes = '(' ~ resequencer.debezium_envelopes(events.debezium_events, events) ~ ' limit 2000)' -%}
+    {%- set snapshot_key = "if(_op = 'r', _log, null), _table, " ~ resequencer.struct_of(resequencer.named_columns(events.key)) -%}
+    {%- set query -%}
+        select to_json(struct(
+            count(*) as event_count,
+            coalesce(min(_fault){% for name in events.key %}, min(if(
+                {{ resequencer.backquoted(name) }} is null and _op <> 't',
+                {{ resequencer.text_literal(resequencer.unreadable_key_error(name)) }} || left(to_json(_fields), 1000), null
+            )){% endfor %}) as fault,
+            max(_table <> '') as names_table,
+            min(_op = 'r') as is_snapshot,
+            max(_lacks_deletes) and not max(_op = 'd') as lacks_deletes,
+            size(collect_set(if(_op = 'r' and _log is not null, hash({{ snapshot_key }}, string(_fields)), null)))
+            > 1 + size(collect_set(if(_op = 'r' and _log is not null, hash({{ snapshot_key }}), null))) as shares_key,
+            array_distinct(flatten(collect_set(map_keys(_fields)))) as fields,
+            array({% for column in events.columns %}{{ resequencer._sample_of_column(column) }}{{ ', ' if not loop.last }}{% endfor %}) as columns
+        ))
+        from ({{ resequencer.decoded_events(envelopes, events, stops=false) }})
+    {%- endset -%}
+    {%- do return(fromjson(run_query(query).rows[0][0])) -%}
+{%- endmacro %}
+
+{% macro _sample_of_column(column) -%}
+    {%- set value, text = resequencer.backquoted(column.name), '_sent[' ~ resequencer.text_literal(column.name) ~ ']' -%}
+    struct(
+        2 * count({{ value }}) < count({{ text }}) as is_unreadable,
+        to_json(array(min(if({{ value }} is null, left(rtrim({{ text }}), 40), null)))) as example,
+        {% if column.kind == 'timestamp' and not column.is_array -%}
+        max(abs(unix_micros({{ value }}))) between 1 and {{ resequencer.microseconds_of_duration('120d') }}
+        {%- else %}false{% endif %} as is_in_1970,
+        {% if column.kind == 'binary' -%}
+        min({{ text }} rlike '^[0-9a-f]*$') and sum(length({{ text }})) >= 8
+        {%- else %}false{% endif %} as is_hex
+    )
+{%- endmacro %}
+
+{% macro _warn_of_column(column, found, fields, events) -%}
+    {%- set name, type = column.name, events.types[column.name] -%}
+    {%- if name not in fields -%}
+        {#- The column may have been added after the sample. -#}
+        {%- if not resequencer._tables_of_events(events, 'where map_contains_key(_fields, ' ~ resequencer.text_literal(name) ~ ') limit 1') -%}
+            {%- set others = fields | reject('in', events.types) | list -%}
+            {%- do resequencer.warn_of_input('The column ' ~ name ~ ' is in no event. Fix: check its spelling and case. The unused fields are ' ~ others[:20] ~ '.') -%}
+        {%- endif -%}
+    {%- elif found.is_unreadable -%}
+        {%- set setting = {'decimal': 'decimal.handling.mode', 'binary': 'binary.handling.mode', 'time': 'connector.class', 'timestamp': 'time.precision.mode'} -%}
+        {%- do resequencer.warn_of_input(
+            'Most values of ' ~ name ~ ' cannot be read as ' ~ type ~ ', such as ' ~ found.example[1:-1] ~ ". Fix: give the database's exact type"
+            ~ (', or pass ' ~ setting[column.kind] ~ ' in connector.' if column.kind in setting else '.')
+        ) -%}
+    {%- elif found.get('is_in_1970') -%}
+        {%- do resequencer.warn_of_input(
+            'All times of ' ~ name ~ " fall into early 1970. Fix: give the database's exact type, such as timestamp(3) or date,"
+            ~ " or pass connector={'time.precision.mode': 'connect'}."
+        ) -%}
+    {%- elif found.get('is_hex') and events.settings.bytes != 'hex' -%}
+        {%- do resequencer.warn_of_input('All values of ' ~ name ~ " look like hex. Fix: pass connector={'binary.handling.mode': 'hex'}.") -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _warn_of_partitions(events) -%}
+    {#- PostgreSQL sends the changes of a partitioned table under the names of its partitions. -#}
+    {%- set has_columns = 'where size(' ~ resequencer.debezium_notes(events).absent_columns ~ ') = 0 and not '
+        ~ resequencer.matches_table('_table', events.tables) ~ ' limit 1' -%}
+    {%- set wildcard = events.tables[0] ~ '_*' -%}
+    {%- set partitions = resequencer._tables_of_events(dict(events, tables=[wildcard]), has_columns) -%}
+    {%- if partitions and not resequencer._tables_of_events(events, "where _op <> 'r' limit 1") -%}
+        {%- do resequencer.warn_of_input(
+            events.tables[0] ~ ' has only a snapshot, and ' ~ partitions[0] ~ ' has its columns. Fix: if that is a partition, pass table='
+            ~ (events.tables + [wildcard]) ~ '.'
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _tables_of_events(events, clauses='') -%}
+    {%- set query -%}
+        select to_json(sort_array(collect_set(_table)))
+        from (select _table from ({{ resequencer.debezium_envelopes(events.debezium_events, events) }}) {{ clauses }})
+    {%- endset -%}
+    {%- do return(fromjson(run_query(query).rows[0][0])) -%}
+{%- endmacro %}

@@ -1,0 +1,51 @@
+{% macro matches_table(name, tables) -%}
+    {#- SQL for whether a name such as shop.public.orders matches the argument `table`. A flattened event may lack the schema. -#}
+    {%- set patterns = [] -%}
+    {%- for table in tables -%}
+        {%- do patterns.append('(.*[.])?' ~ resequencer._table_pattern(table)) -%}
+        {%- if '.' in table -%}{%- do patterns.append(resequencer._table_pattern(table.split('.') | last)) -%}{%- endif -%}
+    {%- endfor -%}
+    {{ name }} rlike {{ resequencer.text_literal('^(' ~ (patterns | join('|') or '.*') ~ ')$') }}
+{%- endmacro %}
+
+{% macro may_be_of_table(event, tables) -%}
+    {#- SQL that rules out most events of other tables before their JSON is parsed. -#}
+    {%- for table in tables or [''] -%}
+        contains({{ event }}, '{{ (modules.re.findall('[A-Za-z0-9_]+', table.split('.') | last) + [''])[0] }}') or {% endfor -%}
+    not ({{ event }} like '%"source"%"table"%"op"%' or contains({{ event }}, '"__table"'))
+{%- endmacro %}
+
+{% macro with_checked_tables(truncates, events) -%}
+    {#- Stops if one name matches two schemas, unless the schema has a wildcard. The scopes name all tables that any run has read. -#}
+    select * from ({{ truncates }})
+    where forall(truncates.scope, one -> forall(truncates.scope, other -> if(
+        one > other and {% if events.tables -%}
+        contains(one, '.') and contains(other, '.') and regexp_replace(one, '[^.]*$', '') <> regexp_replace(other, '[^.]*$', '') and (false
+            {%- for table in events.tables if not modules.re.search('[*].*[.]', table) %}
+            or {{ resequencer.matches_table('one', [table]) }} and {{ resequencer.matches_table('other', [table]) }}
+            {%- endfor %}
+        )
+        {%- else -%}
+        other <> '' and not endswith(one, '.' || other) and not endswith(other, '.' || one)
+        {%- endif %},
+        raise_error(concat('The argument table matches both ', one, ' and ', other, ', so give one of these names.')), true
+    )))
+{%- endmacro %}
+
+{% macro is_in_truncate(events) -%}
+    {#- SQL for whether the truncate `one` covers a version. Events do not say whether two names are partitions or a renamed table. -#}
+    {%- if events.truncate_scope == 'all_tables' or (events.tables | length < 2 and '*' not in events.tables | join) -%}
+        true
+    {%- elif events.truncate_scope == 'own_table' -%}
+        array_contains(extra.origin.tables, one.scope)
+    {%- else -%}
+        if(one.place is null or arrays_overlap(extra.origin.tables, filter(truncates, other -> other.place = one.place).scope), true, raise_error(concat(
+            one.scope, ' was truncated, and ', extra.origin.tables[0], ' was not. Fix: pass truncate_scope to debezium():',
+            ' own_table for partitions, or all_tables for a renamed table.'
+        )))
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _table_pattern(table) -%}
+    {{ resequencer.pattern_of_text(table) | replace('[*]', '[^.]*') }}
+{%- endmacro %}

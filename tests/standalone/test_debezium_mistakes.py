@@ -1,0 +1,85 @@
+"""A first build of debezium() as a view: its warnings, its errors and its data test."""
+
+import json
+
+from tests.support.change_events import debezium, event
+from tests.support.manual import blocks, read
+from tests.support.user_project import call
+
+ROW = {"id": 1, "total": "12.50", "seen": 1_772_359_200_001, "photo": "58d00b35"}
+WRONG = {"id": "int", "total": "numeric(12,2)", "seen": "timestamp", "photo": "bytea", "Line": "int"}
+MIXED = [
+    "text",
+    "int",
+    "varchar(50)",
+    "numeric(12,2)",
+    "timestamptz",
+    "text",
+    "boolean",
+    "date",
+    "bigint",
+    "uuid",
+]
+WIDE = {"id": "int", "opens": "time", "tags": "text[]", "photo": "bytea"} | {
+    f"customer_name_{number}": MIXED[number % 10] for number in range(56)
+}
+
+
+def test_a_first_mistake_is_loud(user):
+    def landed(name, *events):
+        return user.append(name, "value string", [(one,) for one in events])
+
+    def model(events, table, columns=None):
+        return call("latest_state", debezium(events, table, "id", columns or {"id": "int"}))
+
+    snapshot = (event("r", 1, **ROW, line=line) for line in range(3))
+    events = landed("events", *snapshot, event("u", {"lsn": 2, "table": "notes_1"}, **ROW, Line=1))
+    user.models(
+        wrong=model(events, "notes", WRONG),
+        no_match=model(events, "topic.shop.notes"),
+        wide=model(landed("nothing"), "notes", WIDE),
+        flat=model(landed("unwrapped", '{"id": 1, "__lsn": 1, "__table": "notes_1"}'), "notes*"),
+        mongodb=model(landed("documents", json.dumps({"source": {"collection": "a"}, "after": "{}"})), "a"),
+    )
+    errors = user.errors("run")
+    assert "MongoDB. Fix: use the recipe" in errors.pop("mongodb")
+    assert errors == {}
+    wanted = [
+        "wrong: notes has only a snapshot, and shop.notes_1 has its columns",
+        "wrong: Different rows of one snapshot share key",
+        'wrong: Most values of total cannot be read as numeric(12,2), such as "12.50"',
+        "wrong: All times of seen fall into early 1970",
+        "wrong: All values of photo look like hex",
+        "wrong: The column Line is in no event",
+        "Fix: give one of shop.notes, shop.notes_1.",
+        "flat: The flattened events carry no deletes",
+        "flat reads these tables: notes_1",
+    ]
+    assert [said for said in wanted if said not in "".join(user.log)] == []
+    assert len(user.log) == len(wanted)
+
+    user.rows("create table {s}.stored using parquet as select * from {s}.wrong")
+    tables = [
+        {"name": name, "data_tests": ["resequencer.events_are_readable"]} for name in ("stored", "empty")
+    ]
+    user.rows("create table {s}.empty like {s}.stored")
+    (user.root / "models/tests.yml").write_text(
+        json.dumps({"sources": [{"name": user.schema, "tables": tables}]})
+    )
+    assert sorted(message[:5] for message in user.errors("test").values()) == ["Got 1", "Got 3"]
+
+
+def test_sixty_columns_fit_into_a_view(user):
+    events = debezium("'events'", ["notes", "notes_*"], "id", WIDE)
+    for query in user.compiled(call("latest_state", events), call("state_history", events)):
+        assert len(query) < 31_000
+
+
+def test_the_manual_s_first_example(user):
+    page = read("docs/debezium.md")
+    events = user.append("events", "value string", [(line,) for line in blocks(page, "json")[0].splitlines()])
+    (query,) = user.compiled(blocks(page, "sql")[0].replace("ref('raw_events')", events))
+    assert user.rows(f"select id, string(balance), is_deleted from ({query}) order by id") == [
+        (1, "611.59", False),
+        (2, None, True),
+    ]
