@@ -26,6 +26,8 @@ SETTINGS = {
     "converter.schemas.enable": "false",
     "converter.replace.null.with.default": "false",
 }
+# A second connector needs these in order to run beside the first.
+SECOND = {"slot.name": "second", "publication.name": "second_publication", "database.server.id": 3}
 
 
 def jars():
@@ -39,15 +41,19 @@ def jars():
     return folder / "*"
 
 
+def create_control_tables(database):
+    database.sql(
+        "create table shop.signals (id varchar(64) primary key, type varchar(32), data varchar(2048))"
+    )
+    database.sql("create table shop.marks (id varchar(64) primary key)")
+
+
 class Connector:
     def __init__(self, database, folder):
         self.database, self.folder = database, folder
         self.output, self.log = folder / "events", folder / "connector.log"
         self.events = []
-        database.sql(
-            "create table shop.signals (id varchar(64) primary key, type varchar(32), data varchar(2048))"
-        )
-        database.sql("create table shop.marks (id varchar(64) primary key)")
+        folder.mkdir(exist_ok=True)
 
     @contextmanager
     def running(self, settings):

@@ -76,6 +76,8 @@ MYSQL = [
     ("decimal", "12", "12.000000000000000000"),
     *((type_, "x'00ff'", "00FF") for type_ in ("binary(2)", "varbinary(9)", "blob")),
 ]
+# MySQL's catalog has these as tinyint(1) and decimal(10,0).
+SHOWN_WITH_PRINTED_TYPE = {("mysql", "boolean"): "1", ("mysql", "decimal"): "12"}
 SAMPLES = {
     name: {f"c{number}": sample for number, sample in enumerate(samples)}
     for name, samples in {"postgres": COMMON + POSTGRES + LARGE, "mysql": COMMON + MYSQL}.items()

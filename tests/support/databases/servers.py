@@ -94,7 +94,7 @@ def mysql(folder):
         "connector.class": "io.debezium.connector.mysql.MySqlConnector",
         "database.port": port, "database.user": "root", "database.server.id": 2,
         "schema.history.internal": "io.debezium.storage.file.history.FileSchemaHistory",
-        "schema.history.internal.file.filename": folder / "schemas",
+        "schema.history.internal.file.filename": "schemas",
     })  # fmt: skip
     with TemporaryDirectory() as data:
         command = [program("mysqld"), "--no-defaults", f"--datadir={data}", f"--user={getpass.getuser()}"]

@@ -5,9 +5,12 @@ import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from dataclasses import dataclass
 from threading import Event
 
-from tests.support.databases.connector import Connector
+from tests.support.databases import orders
+from tests.support.databases.connector import SECOND, Connector, create_control_tables
+from tests.support.databases.documented import flattening, printed_columns
 from tests.support.databases.samples import SAMPLES
 
 COLUMNS = {"id": "int", "line": "int", "price": "numeric(12,2)", "note": "text"}
@@ -15,18 +18,40 @@ KEYS = {"customers": ["id"], "items": ["id", "line"]}
 IDS = 300
 
 
-def capture(database, folder, seed):
+@dataclass
+class Capture:
+    stages: list
     """Two stages, each with all events so far and the tables' rows. Only the second has further snapshots, which could hide a fault."""
-    draw, connector = random.Random(seed), Connector(database, folder)
-    create_tables(database, draw)
-    with connector.running({}), writers(database, draw):
-        connector.wait_for('"op":"u"')
-        insert_samples(database, 2)
-        insert_samples(database, 3)
-        database.sql("update shop.samples set touched = 1 where id = 3")
-        database.sql("insert into shop.samples (id, touched) values (4, null)")
-        connector.catch_up()
+    flattened: tuple
+    """A stage of flattened events. They carry no truncates, so it ends before the first."""
+    sample_columns: dict
+    """What the manual's query prints for the table `samples`."""
 
+
+def capture(database, folder, seed):
+    draw = random.Random(seed)
+    connector, flat = Connector(database, folder), Connector(database, folder / "flattened")
+    create_control_tables(database)
+    create_tables(database, draw)
+    with connector.running({}):
+        with flat.running(SECOND | flattening(database.name)):
+            with writers(database, draw):
+                connector.wait_for('"op":"u"')
+                flat.wait_for('"__op":"u"')
+                flat.wait_for('"__op":"d"')
+                insert_samples(database, 2)
+                insert_samples(database, 3)
+                database.sql("update shop.samples set touched = 1 where id = 3")
+                database.sql("insert into shop.samples (id, touched) values (4, null)")
+                connector.catch_up()
+            flat.catch_up()
+        flattened = flat.events, tables(database)
+        database.sql(orders.CHANGES[database.name])
+        connector.catch_up()
+    return Capture(list(restarts(database, connector, draw)), flattened, printed_columns(database, "samples"))
+
+
+def restarts(database, connector, draw):
     # This run does not save its progress, so the next one repeats the truncate.
     with connector.running({"offset.flush.interval.ms": 3_600_000}):
         connector.catch_up()
@@ -49,8 +74,9 @@ def capture(database, folder, seed):
 
 
 def create_tables(database, draw):
+    columns = ", ".join(map(" ".join, COLUMNS.items()))
+    database.sql(orders.CREATE[database.name].format(columns=columns) + orders.ROWS)
     for table, key in KEYS.items():
-        columns = ", ".join(map(" ".join, COLUMNS.items()))
         database.sql(f"create table shop.{table} ({columns}, primary key ({', '.join(key)}))")
         database.sql(insert(draw, table, range(IDS)))
     if database.name == "postgres":
@@ -71,7 +97,7 @@ def insert_samples(database, number):
 def tables(database):
     function = "json_build_object" if database.name == "postgres" else "json_object"
     row = function + "(" + ", ".join(f"'{name}', {name}" for name in COLUMNS) + ")"
-    return {table: database.sql(f"select {row} from shop.{table}") for table in KEYS}
+    return {table: database.sql(f"select {row} from shop.{table}") for table in [*KEYS, "orders"]}
 
 
 def note(draw):
