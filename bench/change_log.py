@@ -40,7 +40,7 @@ select newest.* from (
         cast(bigint(conv(hex(after.balance), 16, 10)) * 0.01 as decimal(12, 2)) as balance,
         date_from_unix_date(after.born) as born, timestamp(after.updated_at) as updated_at, after.active
     )) as newest
-    from {log}
+    from {log}_copy
     lateral view inline(array(from_json(value, 'source struct<lsn bigint>,
         after struct<id int, name string, email string, balance binary, born int, updated_at string, active boolean>'))) event
     where load = {load}
@@ -93,7 +93,9 @@ class _Mirror:
     def _land(self, count: int) -> None:
         self._load, self._count = self._load + 1, self._count + count
         events = _EVENTS.format(load=self._load, keys=KEYS, first=self._count - count, end=self._count)
-        self._lake.spark.sql(events).write.format("delta").mode("append").saveAsTable(self._log)
+        # The first reader of a commit also loads Delta's log, so each side has its own copy.
+        for table in (self._log, f"{self._log}_copy"):
+            self._lake.spark.sql(events).write.format("delta").mode("append").saveAsTable(table)
 
 
 def mirror(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:

@@ -72,7 +72,8 @@ def test_a_first_mistake_is_loud(user):
 def test_sixty_columns_fit_into_a_view(user):
     events = debezium("'events'", ["notes", "notes_*"], "id", WIDE)
     for query in user.compiled(call("latest_state", events), call("state_history", events)):
-        assert len(query) < 31_000
+        assert user.rows(f"with events (value) as (values ({event('c', 1, id=7)!r})) {query}")[0].id == 7
+        assert len(query) < 32_700
 
 
 def test_the_manual_s_first_example(user):

@@ -40,6 +40,7 @@
         ['transforms[.].*[.]delete(.tombstone)?.handling.mode', 'drop|none|tombstone|delete-to-tombstone', 'drops deletes. Fix: set it to rewrite.'],
         ['transforms[.].*[.]add.fields.prefix', '(?!__$).*', 'renames the fields of flattened events. Fix: keep the prefix __.'],
         ['transforms[.].*[.]type', '.*[.](timestampconverter|timezoneconverter|cast)([$]value)?', 'changes the encoding of values. ' ~ as_text],
+        ['event.processing.failure.handling.mode', 'skip|warn|ignore', 'drops changes. Fix: set it to fail.'],
         ['converters', '.+', 'changes the encoding of values. ' ~ as_text],
         [
             '(unavailable|toasted).value.placeholder', '(?!__debezium_unavailable_value$).+' if '[]' in types else 'hex:.*',

@@ -13,7 +13,7 @@
         'postgresql': {
             'connectors': ['postgresql', 'postgres'],
             'fields': ['lsn', 'sequence'],
-            'log': ["greatest(try_cast(get_json_object(origin.sequence, '$[0]') as bigint), " ~ lsn ~ ')', lsn],
+            'log': ["greatest(try_cast(nullif(translate(substring_index(origin.sequence, ',', 1), '[\"', ''), 'null') as bigint), " ~ lsn ~ ')', lsn],
             'position': ['0L', lsn],
             'types': {
                 'smallint': 'int2|smallserial', 'int': 'int4|serial', 'bigint': 'int8|bigserial|oid|interval', 'float': 'float4', 'double': 'float8',

@@ -21,7 +21,8 @@
 {% macro debezium_state(events, asked) -%}
     {#-
         Passes the events to relation_state. Its `sender` has the entries of debezium_order, and these:
-          events               gives CTEs that end in `_events`, with the decoded columns
+          with_events          gives the CTE `_needed`, with the unread events
+          decoded, with_times  those events with all declared columns, and with the columns that changed_at needs
           notes                further columns of the result, as {name: SQL}
           checksum             SQL for a hash of an event
           decoding             the arguments that decide which values an event gives
@@ -44,6 +45,7 @@
         {%- endif -%}
     {%- endfor -%}
     {%- set events = dict(events, large=large) -%}
+    {%- set decoded = '(' ~ resequencer.decoded_events('_needed', events) ~ ')' -%}
 
     {%- set query = resequencer.relation_state(events.debezium_events, dict(
         asked, events=events, key=events.key, columns=columns, unchanged_when=dict(unchanged, **asked.unchanged_when),
@@ -52,7 +54,8 @@
         needs_all_events=asked.is_history or asked.ignore_nulls or asked.unchanged_when
     ), dict(
         resequencer.debezium_order(),
-        events=resequencer._debezium_events, notes=resequencer.debezium_notes(events), checksum='_event_hash',
+        with_events=resequencer._with_needed_events, decoded=decoded, with_times=decoded if asked.changed_at else '_needed',
+        notes=resequencer.debezium_notes(events), checksum='_event_hash',
         decoding=[events.value, events.tables, events.types, events.settings, events.truncate_scope],
         definition=[events.key, events.order_by or ['_position', '_step', '_emitted_us', '_table'], "contains(_event, '\"t\"') and _op = 't'", []],
         is_in_truncate=resequencer.is_in_truncate(events), with_checked_tables=resequencer.with_checked_tables
@@ -65,23 +68,19 @@
 {%- endmacro %}
 
 {% macro _fitted_into_view(query) -%}
-    {#- Spark's default metastore stores 32,700 characters of a view. A long query loses its layout, outside quotes and comments. -#}
+    {#- Spark's default metastore stores 32,700 characters of a view. A long query loses its needless blanks and backquotes. -#}
+    {%- if query | length < 30000 or config.get('materialized') in ['table', 'incremental'] -%}{%- do return(query) -%}{%- endif -%}
     {%- set kept = ["\\b[rR]'[^']*'", "'(?:[^'\\\\]|\\\\.)*'", '"(?:[^"\\\\]|\\\\.)*"', '`[^`]*`', '--[^\\n]*\\n', '/[*].*?[*]/'] -%}
-    {%- set layout = '(?s)(' ~ kept | join('|') ~ ')|(?<=[\\s(,])\\s+|\\s+(?=[)])' -%}
-    {%- set is_long = query | length > 30000 and config.get('materialized') not in ['table', 'incremental'] -%}
-    {%- do return(modules.re.sub(layout, '\\1', query) if is_long else query) -%}
+    {%- set plain_name = '(?<=[ (.])`(?!(?i:current_|session_))((?:[A-Za-z]+_|_)[A-Za-z0-9_]*)`(?=[\\s,)])' -%}
+    {%- set blanks = '(?<=[]\\s(),=>|])\\s+|\\s+(?=[()=<|]|->)' -%}
+    {%- do return(modules.re.sub('(?s)' ~ plain_name ~ '|(' ~ kept | join('|') ~ ')|' ~ blanks, '\\1\\2', query)) -%}
 {%- endmacro %}
 
-{% macro _debezium_events(unread, asked, stored) -%}
-    _needed as (
+{% macro _with_needed_events(asked, stored) -%}
+    {%- set unread = asked.events.debezium_events ~ ' where ' ~ stored.is_unread -%}
+    with _needed as (
 
         {{ resequencer.needed_events(resequencer.debezium_envelopes(unread, asked.events, asked.loaded_at), asked, stored) }}
-
-    ),
-
-    _events as (
-
-        {{ resequencer.decoded_events('_needed', asked.events) }}
 
     )
 {%- endmacro %}

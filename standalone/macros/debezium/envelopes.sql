@@ -64,7 +64,7 @@
     end) changes as _op, _fields
     {#- Schema changes, logical messages, transaction marks, tombstones and heartbeats change no row. #}
     where case
-        when _op = 'm' or _op is null and ddl is not null then false
+        when _op = 'm' or _op is null and (ddl is not null or contains(_payload, '"tableChanges"')) then false
         when origin.table is not null then {{ resequencer.matches_table('_table', events.tables) }}
         when flat['status'] in ('BEGIN', 'END') and size(array_except(
             map_keys(flat), array('status', 'id', 'ts_ms', 'event_count', 'data_collections')
@@ -115,7 +115,7 @@
     {%- else -%}
         case
             {%- for entry in resequencer.debezium_databases().values() if entry.log %}
-            when {{ entry.log[1] }} is not null or coalesce(flat['__op'], op) = 'r' and {{ entry.log[0] }} is not null
+            when {{ entry.log[0] }} is not null and ({{ entry.log[1] }} is not null or coalesce(flat['__op'], op) = 'r')
                 then struct({{ entry.log[0] }} as major, {{ entry.log[1] }} as minor)
             {%- endfor %}
         end

@@ -11,13 +11,19 @@
             {%- do resequencer.warn_of_input('No event matches table=' ~ events.tables ~ '. Fix: give one of ' ~ others[:20] | join(', ') ~ '.') -%}
         {%- endif -%}
     {%- elif events.tables and not sample.names_table -%}
-        {%- do resequencer.warn_of_input('The events name no table, so all are read. Fix: leave out table, and filter the input by topic.') -%}
+        {%- do resequencer.warn_of_input('The events name no table, so all are read. Fix: leave out table, and filter the input by topic in a view.') -%}
     {%- elif '*' in events.tables | join -%}
         {%- do log(model.name ~ ' reads these tables: ' ~ resequencer._tables_of_events(events) | join(', '), info=true) -%}
     {%- elif sample.is_snapshot and events.tables -%}
         {%- do resequencer._warn_of_partitions(events) -%}
     {%- endif -%}
 
+    {%- if sample.get('names_table') and not sample.names_schema and '.' in events.tables | join -%}
+        {%- do resequencer.warn_of_input('The events name no schema, so table matches every schema. Fix: add schema or db to add.fields.') -%}
+    {%- endif -%}
+    {%- if 'offset' in events.order_by[:1] | join | lower and (events.tables[1:] or '*' in events.tables | join) -%}
+        {%- do resequencer.warn_of_input('Offsets do not order the changes of several topics. Fix: begin order_by with a time.') -%}
+    {%- endif -%}
     {%- if sample.get('lacks_deletes') -%}
         {%- do resequencer.warn_of_input(
             "The flattened events carry no deletes, so deleted rows stay. Fix: set the transform's delete.tombstone.handling.mode to rewrite."
@@ -33,7 +39,7 @@
 
 {% macro _sample_of_events(events) -%}
     {%- set envelopes = '(' ~ resequencer.debezium_envelopes(events.debezium_events, events) ~ ' limit 2000)' -%}
-    {%- set snapshot_key = "if(_op = 'r', _log, null), _table, " ~ resequencer.struct_of(resequencer.named_columns(events.key)) -%}
+    {%- set snapshot_key = ('_table, ' if events.order_by else '_log, _table, ') ~ resequencer.struct_of(resequencer.named_columns(events.key)) -%}
     {%- set query -%}
         select to_json(struct(
             count(*) as event_count,
@@ -42,10 +48,11 @@
                 {{ resequencer.text_literal(resequencer.unreadable_key_error(name)) }} || left(to_json(_fields), 1000), null
             )){% endfor %}) as fault,
             max(_table <> '') as names_table,
+            max(contains(_table, '.')) as names_schema,
             min(_op = 'r') as is_snapshot,
             max(_lacks_deletes) and not max(_op = 'd') as lacks_deletes,
-            size(collect_set(if(_op = 'r' and _log is not null, hash({{ snapshot_key }}, string(_fields)), null)))
-            > 1 + size(collect_set(if(_op = 'r' and _log is not null, hash({{ snapshot_key }}), null))) as shares_key,
+            size(collect_set(if(_op = 'r' and _log is not null, xxhash64({{ snapshot_key }}, string(_fields)), null)))
+            > size(collect_set(if(_op = 'r' and _log is not null, xxhash64({{ snapshot_key }}), null))) as shares_key,
             array_distinct(flatten(collect_set(map_keys(_fields)))) as fields,
             array({% for column in events.columns %}{{ resequencer._sample_of_column(column) }}{{ ', ' if not loop.last }}{% endfor %}) as columns
         ))
@@ -61,7 +68,9 @@
         to_json(array(min(if({{ value }} is null, left(rtrim({{ text }}), 40), null)))) as example,
         {% if column.kind == 'timestamp' and not column.is_array -%}
         max(abs(unix_micros({{ value }}))) between 1 and {{ resequencer.microseconds_of_duration('120d') }}
-        {%- else %}false{% endif %} as is_in_1970,
+        {%- elif column.kind == 'time' and not column.is_array -%}
+        max({{ value }}) between '00:00:00.000001' and '00:01:26.4' and max(contains({{ value }}, '.'))
+        {%- else %}false{% endif %} as is_too_early,
         {% if column.kind == 'binary' -%}
         min({{ text }} rlike '^[0-9a-f]*$') and sum(length({{ text }})) >= 8
         {%- else %}false{% endif %} as is_hex
@@ -82,9 +91,10 @@
             'Most values of ' ~ name ~ ' cannot be read as ' ~ type ~ ', such as ' ~ found.example[1:-1] ~ ". Fix: give the database's exact type"
             ~ (', or pass ' ~ setting[column.kind] ~ ' in connector.' if column.kind in setting else '.')
         ) -%}
-    {%- elif found.get('is_in_1970') -%}
+    {%- elif found.get('is_too_early') -%}
         {%- do resequencer.warn_of_input(
-            'All times of ' ~ name ~ " fall into early 1970. Fix: give the database's exact type, such as timestamp(3) or date,"
+            'All times of ' ~ name ~ ' fall into ' ~ ('early 1970' if column.kind == 'timestamp' else 'the first two minutes of the day')
+            ~ ". Fix: give the database's exact type, such as " ~ column.kind ~ '(3),'
             ~ " or pass connector={'time.precision.mode': 'connect'}."
         ) -%}
     {%- elif found.get('is_hex') and events.settings.bytes != 'hex' -%}
@@ -94,7 +104,7 @@
 
 {% macro _warn_of_partitions(events) -%}
     {#- PostgreSQL sends the changes of a partitioned table under the names of its partitions. -#}
-    {%- set has_columns = 'where size(' ~ resequencer.debezium_notes(events).absent_columns ~ ') = 0 and not '
+    {%- set has_columns = 'where size(array_except(array(' ~ resequencer.text_literals(events.types) ~ '), map_keys(_fields))) = 0 and not '
         ~ resequencer.matches_table('_table', events.tables) ~ ' limit 1' -%}
     {%- set wildcard = events.tables[0] ~ '_*' -%}
     {%- set partitions = resequencer._tables_of_events(dict(events, tables=[wildcard]), has_columns) -%}

@@ -4,7 +4,7 @@
           place             the order values that all copies of an event share
           origin            the values in which a replayed copy may differ. origin_of_copies merges them
           placed            replaces `place` with the final order, which depends on a key's other events
-          truncates         the query of the truncates, with final places. Every other event only names its table
+          place_of_truncate the final place of a truncate
           is_final_delete   whether a delete is the database's own. A soft delete can be undone, so it keeps values
           is_needed         whether latest_state must remember a version in order to place later events
           can_move          whether the first copy of an event can still make an earlier version the newest
@@ -39,7 +39,7 @@
         'origin': 'struct(struct(_emitted_us as us, _log as log) as sent, array(_table) as tables)',
         'origin_of_copies': origin_of_copies,
         'placed': resequencer._with_placed_snapshots,
-        'truncates': resequencer._debezium_truncates,
+        'place_of_truncate': resequencer._final_place('_log', 1),
         'is_final_delete': 'place.step <=> 2',
         'is_needed': 'version_number = max(if(place.side = 2, version_number, 0)) over whole',
         'can_move': can_move,
@@ -74,11 +74,6 @@
         All changes of a compressed transaction of MySQL have one position, so the order of sending comes before the row.
     -#}
     struct({{ log }} as log, {{ side }} as side, {{ sent_us }} as sent_us, {{ row }} as row_number, {{ step }} as step)
-{%- endmacro %}
-
-{% macro _debezium_truncates(valid_from) -%}
-    select if(_op = 't', {{ resequencer._final_place('_log', 1) }}, null) as place, if(_op = 't', {{ valid_from }}, null) as valid_from, _table as scope
-    from {{ '_needed' if valid_from in ['_changed_at', 'boolean(null)'] else '_events' }}
 {%- endmacro %}
 
 {% macro _with_placed_snapshots(versions) -%}

@@ -37,7 +37,13 @@
     {%- if events.truncate_scope == 'all_tables' or (events.tables | length < 2 and '*' not in events.tables | join) -%}
         true
     {%- elif events.truncate_scope == 'own_table' -%}
-        array_contains(extra.origin.tables, one.scope)
+        case
+            when one.place is null or array_contains(extra.origin.tables, one.scope) then true
+            when place.step = 0 and next_place is null and forall(extra.origin.tables, name -> startswith(one.scope, name || '_')) then raise_error(concat(
+                one.scope, ' was truncated, but a snapshot of ', extra.origin.tables[0], ' does not say which rows it had.',
+                ' Fix: take a snapshot of the partitions, give only those in table, and rebuild the model.'
+            ))
+        end
     {%- else -%}
         if(one.place is null or arrays_overlap(extra.origin.tables, filter(truncates, other -> other.place = one.place).scope), true, raise_error(concat(
             one.scope, ' was truncated, and ', extra.origin.tables[0], ' was not. Fix: pass truncate_scope to debezium():',

@@ -3,12 +3,14 @@
         Adds the declared columns to the envelopes. A bad value is null, and a bad key `stops` the query.
         A view's text has a limited length. So each decoder is written once, and fills an array for all its columns.
     -#}
-    {%- set groups, values = {}, {} -%}
+    {%- set groups, values, of_arrays = {}, {}, [] -%}
+    {%- for column in events.columns if column.is_array -%}{%- do of_arrays.append(resequencer._decoder_of(column)) -%}{%- endfor -%}
     {%- for column in events.columns -%}
         {%- set text, decoder = '_sent[' ~ resequencer.text_literal(column.name) ~ ']', resequencer._decoder_of(column) -%}
         {%- set items = 'from_json(' ~ text ~ ", 'array<string>')" -%}
-        {%- set group = '_' ~ decoder ~ ('_arrays' if column.is_array else 's') -%}
-        {%- set decoded = group ~ '[' ~ groups.get(group, []) | length ~ ']' if decoder else items if column.is_array else text -%}
+        {%- set group = '_' ~ decoder ~ 's' -%}
+        {%- set decoded = group ~ '[' ~ groups.get(group, []) | length ~ ']' ~ ('[0]' if decoder in of_arrays and not column.is_array else '')
+            if decoder else items if column.is_array else text -%}
         {%- if decoder -%}{%- do groups.update({group: groups.get(group, []) + [column]}) -%}{%- endif -%}
         {%- set value -%}
             {%- if column.is_array and column.kind != 'string' -%}
@@ -30,6 +32,7 @@
             {%- endfor %}
         from {{ envelopes }}
         lateral view inline(array(struct(
+            array({{ resequencer.text_literals(events.types) }}) as _names,
             {#- A delete has made-up values beside the key. #}
             map_filter(_fields, (name, text) -> name in ({{ resequencer.text_literals(events.key) }}) or _op <> 'd' and not (
                 {{ resequencer._is_placeholder('text', events) }}
@@ -49,14 +52,15 @@
 {% macro debezium_notes(events) -%}
     {#- The result's columns that name the faults of a row. -#}
     {%- set read_error -%}
-        nullif(concat_ws('; ', map_values(transform_values(map(
-            {%- for column in events.columns if column.kind != 'string' or column.is_array -%}
-            {{ resequencer.text_literal(column.name) }}, nvl2({{ resequencer.backquoted(column.name) }}, null, {{ resequencer.text_literal(events.types[column.name]) }}), {% endfor -%}
-        '', string(null)), (_name, _type) -> _name || ' cannot be read as ' || _type || ': ' || left(rtrim(_sent[_name]), 200)))), '')
+        nullif(concat_ws('; ', transform(array(
+            {%- for column in events.columns -%}
+            {{ 'null' if column.kind == 'string' and not column.is_array
+                else 'nvl2(' ~ resequencer.backquoted(column.name) ~ ', null, ' ~ resequencer.text_literal(events.types[column.name]) ~ ')' }}
+            {{- ', ' if not loop.last }}
+            {%- endfor -%}
+        ), (_type, _at) -> _names[_at] || ' cannot be read as ' || _type || ': ' || left(rtrim(_sent[_names[_at]]), 200))), '')
     {%- endset -%}
-    {%- do return({
-        'absent_columns': 'array_except(array(' ~ resequencer.text_literals(events.types) ~ '), map_keys(_fields))', 'read_error': read_error,
-    }) -%}
+    {%- do return({'absent_columns': 'array_except(_names, map_keys(_fields))', 'read_error': read_error}) -%}
 {%- endmacro %}
 
 {% macro placeholder_flags(events) -%}
@@ -96,9 +100,14 @@
     {%- endset -%}
     {%- set of_schema = '_encodings[listed[0]]' if name == 'number' else "nullif(_encodings[listed[0]], '')" -%}
     {%- set facts = 'coalesce(' ~ of_schema ~ ', listed[1]) as encoding, int(get(listed, 2)) as scale' -%}
-    {%- if columns[0].is_array -%}
+    {%- set arrays = columns | selectattr('is_array') | map(attribute='name') | list -%}
+    {%- if arrays -%}
         {%- set items -%}
-            transform(from_json(_sent[listed[0]], 'array<string>'), item -> (item || if(contains(_sent[listed[0]], '"'), '', ' ') as text, {{ facts }}))
+            transform(if(
+                listed[0] in ({{ resequencer.text_literals(arrays) }}),
+                transform(from_json(_sent[listed[0]], 'array<string>'), item -> item || if(contains(_sent[listed[0]], '"'), '', ' ')),
+                array(_sent[listed[0]])
+            ), item -> (item as text, {{ facts }}))
         {%- endset -%}
         transform({{ listed }}, listed -> {{ decoder(items) }})
     {%- else -%}

@@ -33,7 +33,7 @@
 
     {%- set own = columns.copy() -%}
     {%- for name, condition in asked.unchanged_when.items() -%}
-        {%- do own.update({'_unchanged_' ~ name: 'coalesce(' ~ condition ~ ', false)'}) -%}
+        {%- do own.update({'_unchanged_' ~ name: '(' ~ condition ~ ') is true'}) -%}
     {%- endfor -%}
     {%- do return(dict(asked, columns=columns, written=written, filled=filled, own=own)) -%}
 {%- endmacro %}

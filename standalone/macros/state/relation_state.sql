@@ -7,12 +7,20 @@
     {%- set stored = resequencer.stored_model(relation, asked, sender) -%}
     {%- set is_ended = 'if(place is null, not one.is_applied, one.place > place' ~ (' and ' ~ sender.is_in_truncate if sender) ~ ')' -%}
     {%- set versions -%}
-        with {{ resequencer.with_remembered_versions(asked, stored, sender) }}
+        with _changes as (
+
+            {{ resequencer.read_changes(relation, asked, stored, sender) }}
+
+        ),
+
+        {{ resequencer.with_remembered_versions(asked, stored, sender) }}
 
         {% set distinct = resequencer._distinct_versions(asked, stored, sender) -%}
         {{ sender.placed(distinct) if sender else distinct }}
     {%- endset -%}
-    {%- set states = resequencer.states_of_versions(versions, 'select * from _of_table' if asked.truncated_when else none, asked, is_ended=is_ended) -%}
+    {%- set truncates = resequencer.read_truncates(relation, asked, stored, sender) if asked.truncated_when else none -%}
+    {%- set truncates = sender.with_checked_tables(truncates, asked.events) if sender else truncates -%}
+    {%- set states = resequencer.states_of_versions(versions, truncates, asked, is_ended=is_ended) -%}
 
     select
         state.*,
@@ -32,7 +40,7 @@
         {{ resequencer.columns_for_next_run(asked, stored) }}
         {%- endif %}
     from (
-        with {{ resequencer.read_changes(relation, asked, stored, sender) }}
+        {{ sender.with_events(asked, stored) if sender }}
 
         {{ resequencer.with_memory(states, asked, sender) if stored.remembers else states }}
     )
@@ -41,11 +49,12 @@
 
 {% macro _distinct_versions(asked, stored, sender) -%}
     {#- Equal rows are one version. It has the last of their loads, and the first of their times. -#}
+    {%- set of_copies = 'partition by bucket, row_key, place, is_deleted, digest order by is_replaced, load desc, is_stored' -%}
     select
         bucket, row_key, place, own, is_deleted,
         is_deleted{{ ' and ' ~ sender.is_final_delete if sender }} as clears,
         first_from as valid_from,
-        -- A hash of the values ends a tie, so that every run ends it alike.
+        {#- A hash of the values ends a tie, so that every run ends it alike. #}
         struct(load, is_deleted, digest) as tie,
         struct(
             {%- if stored.remembers %}
@@ -56,15 +65,11 @@
     from (
         select
             *,
-            row_number() over ({{ resequencer._of_copies() }}) as copy,
+            row_number() over ({{ of_copies }}) as copy,
             min(if(is_replaced, null, valid_from)) over copies as first_from,
             {{ sender.origin_of_copies if sender else 'origin' }} as of_copies
         from _versions
-        window copies as ({{ resequencer._of_copies() }} rows between unbounded preceding and unbounded following)
+        window copies as ({{ of_copies }} rows between unbounded preceding and unbounded following)
     )
     where copy = 1 and not is_replaced
-{%- endmacro %}
-
-{% macro _of_copies() -%}
-    partition by bucket, row_key, place, is_deleted, digest order by is_replaced, load desc, is_stored
 {%- endmacro %}

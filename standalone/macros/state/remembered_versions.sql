@@ -19,7 +19,7 @@
                 sum({{ checksum }}) over whole as checksum, 0 as stored_count, {{ resequencer._newest_load() }} as load, load_type
             ) as of_key
             {%- endif %}
-        from (select *, {{ bucket }} from _changes distribute by bucket, row_key)
+        from (select *, {{ bucket }} from _changes where not is_truncate distribute by bucket, row_key)
         {{ 'window whole as (partition by bucket, row_key)' if stored.remembers }}
 
     )
@@ -30,7 +30,8 @@
             select
                 row_key, own, notes, old_place, {{ checksum }} as checksum,
                 false as is_stored, 0 as stored_count, string(null) as remembered, string(null) as row_json,
-                place, is_deleted, valid_from, load, load_type, origin, {{ shape }} as shape
+                place, is_deleted, valid_from, load, load_type, origin, {{ shape }} as shape, is_truncate,
+                is_truncate and {{ resequencer.is_new_truncate('as_truncate', 'as_truncate', asked, stored) if asked.truncated_when else 'false' }} as is_new_truncate
             from _changes
             union all
             {{ resequencer._stored_rows(asked, stored, sender) }}
@@ -75,21 +76,29 @@
         ))))
         {%- else %}{{ remembered }}{% endif %},
         {{ 'null' if own else resequencer.exact_json('struct(*)') }},
-        null, is_deleted{{ ' or not is_current' if asked.is_history }}, null, null, null, null, null
+        null, is_deleted{{ ' or not is_current' if asked.is_history }}, null, null, null, null, null, false, false
     from {{ this }}
 {%- endmacro %}
 
 {% macro _rows_of_changed_keys(asked, stored) -%}
     {#- A key has changed if the checksum of its input rows differs from that of the last run. A new truncate changes all keys. -#}
     {%- set changes_all = (not asked.is_history) | lower if stored.is_upgrade
-        else '(select has_new_truncate from _of_table)' if asked.truncated_when else 'false' -%}
+        else 'max(has_new_truncate) over (partition by bucket < 0)' if asked.truncated_when else 'false' -%}
     {%- set lost = 'The input of ' ~ model.name ~ ' has lost rows of a key. Fix: restore them. A --full-refresh would lose their history.' -%}
     _buckets as (
 
         -- The number of buckets is limited, so they can be broadcast. Only their rows are shuffled.
-        select bucket, changes_all
-        from (select bucket, not min(is_stored) and sum(checksum) <> 0 as has_changed from _both group by bucket)
-        lateral view explode(array({{ changes_all }})) of_run as changes_all
+        select bucket, changes_all from (
+            select bucket, has_changed, {{ changes_all }} as changes_all
+            from (
+                select {{ '/*+ coalesce(1) */' if asked.truncated_when }}
+                    bucket,
+                    not min(is_stored) and sum(if(is_truncate, 0, checksum)) <> 0 as has_changed,
+                    max(is_new_truncate) as has_new_truncate
+                from _both
+                group by bucket
+            )
+        )
         where has_changed or changes_all
 
     ),
@@ -112,6 +121,7 @@
                     max(load_type) over whole as load_type
                 ) as of_key
             from _both inner join _buckets using (bucket)
+            where not is_truncate
             window whole as (partition by bucket, row_key)
         )
         where case

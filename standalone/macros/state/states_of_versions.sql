@@ -60,7 +60,7 @@
 {%- endmacro %}
 
 {% macro _with_kept_values(versions, asked, in_order) -%}
-    {#- A column that a version leaves as it was has its newest value since the last delete. `_3` has that of column 3, in an array. -#}
+    {#- A column that a version leaves as it was has its newest value since the last delete. `_3` has the sent value of column 3 in an array, and `_3k` the kept one. -#}
     {%- set values, unknown, newest = {}, {}, {} -%}
     {%- for name in asked.columns -%}
         {%- set value, is_kept = 'own.' ~ resequencer.backquoted(name), resequencer.keeps_earlier_value(name, asked) -%}
@@ -69,9 +69,10 @@
             {%- do values.update({name: 'row_key.' ~ resequencer.backquoted(name)}) -%}
         {%- elif is_kept -%}
             {%- do newest.update({alias: 'if(' ~ is_kept ~ ', null, array(' ~ value ~ '))'}) -%}
-            {%- do values.update({name: 'get(nvl(' ~ alias ~ ', ' ~ alias ~ '_kept), 0)'}) -%}
+            {%- do values.update({name: 'get(nvl(' ~ alias ~ ', ' ~ alias ~ 'k), 0)'}) -%}
             {%- if name in asked.unchanged_when -%}
-                {%- do unknown.update({name: 'own.' ~ resequencer.backquoted('_unchanged_' ~ name) ~ ' and not size(' ~ alias ~ '_kept) <=> 1'}) -%}
+                {%- set and_is_flagged = ' and own.' ~ resequencer.backquoted('_unchanged_' ~ name) if name in asked.filled else '' -%}
+                {%- do unknown.update({name: 'not size(' ~ alias ~ 'k) <=> 1' ~ and_is_flagged}) -%}
             {%- endif -%}
         {%- else -%}
             {%- do values.update({name: value}) -%}
@@ -82,7 +83,7 @@
         {{ resequencer.struct_of(values) if values else 'own' }} as state,
         if(is_deleted, array(), {{ resequencer.names_where(unknown) }}) as unknown_columns
     from (
-        select *{% for alias in newest %}, last(if(clears, array(), {{ alias }}), true) over in_order as {{ alias }}_kept{% endfor %}
+        select *{% for alias in newest %}, last(if(clears, array(), {{ alias }}), true) over in_order as {{ alias }}k{% endfor %}
         from (select *{% for alias in newest %}, {{ newest[alias] }} as {{ alias }}{% endfor %} from ({{ versions }}))
         {{ in_order }}
     )

@@ -25,14 +25,14 @@
     {%- endif -%}
 
     {%- set query -%}
-        with {{ resequencer.read_changes(relation, asked, stored, sender) }}
+        {{ sender.with_events(asked, stored) if sender }}
         select count(*) from (
             select stored_key
             from (
                 select {{ resequencer.struct_of(resequencer.named_columns(asked.key)) }} as stored_key, _row_count, _oldest
                 from {{ this }} {{ 'where is_current' if asked.is_history }}
             ) as old_rows
-            left join _changes on row_key = stored_key
+            left join ({{ resequencer.read_changes(relation, asked, stored, sender) }}) as changes on not is_truncate and row_key = stored_key
             group by stored_key
             having count(row_key) < max(_row_count) or not max(old_place <=> _oldest)
         )
