@@ -14,5 +14,9 @@
 
 {% macro hash_of_key(key) -%}
     {#- SQL for a hash that equal keys share. From Spark 4.1 on, xxhash64 ignores collations. -#}
-    if(contains(typeof({{ key }}), ' collate '), 0, xxhash64({{ key }}))
+    if({{ resequencer.is_collated(key) }}, 0, xxhash64({{ key }}))
+{%- endmacro %}
+
+{% macro is_collated(key) -%}
+    contains(typeof({{ key }}), ' collate ')
 {%- endmacro %}

@@ -1,7 +1,6 @@
 {% macro is_building() -%}
     {#- Whether dbt is about to write this model. It is false in a unit test, and in commands such as compile and show. -#}
-    {%- set command = invocation_args_dict.get('which') or flags.WHICH -%}
-    {%- do return(execute and command in ['run', 'build', 'retry'] and model.resource_type == 'model') -%}
+    {%- do return(execute and flags.WHICH in ['run', 'build'] and model.resource_type == 'model') -%}
 {%- endmacro %}
 
 {% macro is_cte(relation) -%}
@@ -9,15 +8,21 @@
     {%- do return('__dbt__cte__' in relation | string or '.' not in relation | string) -%}
 {%- endmacro %}
 
-{% macro can_be_queried(relation) -%}
-    {#- Whether a separate query is sure to find the input. A subquery may read a CTE, and a compiled model may not be built yet. -#}
-    {%- set is_name = relation is not string or modules.re.fullmatch('[^ ()]+', relation | trim) -%}
-    {%- do return(resequencer.is_building() and is_name and not resequencer.is_cte(relation)) -%}
+{% macro can_be_queried(relation, expressions=[]) -%}
+    {#-
+        Whether a separate query is sure to find the input, and all that the expressions use. A subquery may read a CTE,
+        a hook may create a function, and dbt compiles an ephemeral model even if its input is not built.
+    -#}
+    {%- if not resequencer.is_building() or resequencer.is_cte(relation) -%}{%- do return(false) -%}{%- endif -%}
+    {%- set has_subquery = modules.re.search('(?i)\\bselect\\b', (expressions + ([relation] if relation is string else [])) | join(' ')) -%}
+    {%- set needs_hook = modules.re.search('(?i)\\b(create|declare|register)', model.config.get('pre-hook') ~ ' ' ~ config.get('sql_header')) -%}
+    {%- set may_be_missing = config.get('materialized') == 'ephemeral' and (relation is string or load_relation(relation) is none) -%}
+    {%- do return(not (has_subquery or needs_hook or may_be_missing)) -%}
 {%- endmacro %}
 
-{% macro can_check_input(relation) -%}
+{% macro can_check_input(relation, expressions) -%}
     {#- Whether this build creates the model from its whole input. Only such a build spends a query on first mistakes. -#}
-    {%- do return(resequencer.can_be_queried(relation) and not is_incremental() and not resequencer.is_partial_run()) -%}
+    {%- do return(resequencer.can_be_queried(relation, expressions) and not is_incremental() and not resequencer.is_partial_run()) -%}
 {%- endmacro %}
 
 {% macro warn_of_input(text) -%}

@@ -1,6 +1,7 @@
 """Incremental models whose input, arguments, config or release changes between runs."""
 
 import pytest
+from tests.support.manual import blocks, read
 from tests.support.user_project import FILE_FORMAT, call, merged_by
 
 COLUMNS = "id int, n int, note string, load int"
@@ -97,26 +98,84 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     assert notes(user, "latest") == [(1, 3, "a")]
 
     user.replace("changes", COLUMNS, [*rows[1:], (1, 4, "d", 2), (None, 1, "e", 2)])
+    as_table = f"{{{{ config(materialized='table', file_format='{FILE_FORMAT}') }}}}"
     user.models(
         tracked=merged_by(HISTORY) + call("state_history", table, **STATE),
         pruned=merged_by("_row_key", incremental_predicates=["DBT_INTERNAL_DEST.load > 1"]) + ordered,
         excluded=merged_by("_row_key", merge_exclude_columns=["VERDICT"]) + ordered,
         partial=merged_by("id", merge_update_columns=["note"]) + call("latest_state", table, **STATE),
+        null_key=merged_by("id") + call("latest_state", table, **STATE),
+        text_order=as_table + call("latest_state", table, key="id", order_by="string(n * 3)"),
+        no_time=call("missing_numbers", table, number="n", arrived_at="load"),
+        no_number=as_table + call("sequence_status", table, number="'INV-' || n"),
         text_load=call("latest_state", table, **STATE, loaded_at="note"),
         other_unit=call("latest_state", table, **STATE, loaded_at="load", lookback="1h"),
     )
     errors = user.errors("run")
     for model, said in {
-        "ordered": 'The row: {"sequence":{"id":1},"number":1}',
+        "ordered": 'The row: {"sequence":{"id":1},"number":1,',
         "latest": "key column id is null",
         "tracked": "was built with other arguments",
         "pruned": "The config incremental_predicates",
         "excluded": "stale values in verdict",
         "partial": "The config merge_update_columns",
+        "null_key": "key column id is null",
+        "no_time": "arrived_at, such as timestamp_millis(load)",
         "text_load": "Its type is string",
         "other_unit": "must be a whole number, because",
     }.items():
         assert said in errors[model]
+    assert len(errors["null_key"].splitlines()) < 12
+    for said in ("write cast(string(n * 3) as decimal(38,0))", "no_number: No row of the input is valid"):
+        assert said in "".join(user.log)
+
+
+def test_a_change_feed_and_unusual_keys_continue(user):
+    user.rows(
+        "create table {s}.bins (id int, qty int) using delta tblproperties (delta.enableChangeDataFeed = true)"
+    )
+    user.rows("insert into {s}.bins values (1, 10), (2, 20), (3, 30)")
+    (user.root / "models/sources.yml").write_text(
+        f"sources: [{{name: raw, schema: {user.schema}, tables: [{{name: bins}}]}}]"
+    )
+    (feed,) = (one for one in blocks(read("docs/state-tables.md"), "sql") if "table_changes" in one)
+    columns = "id binary, n int, load int"
+    table = user.append("events", columns, [(b"\x80\x01", 1, 1), (b"a", 1, 1)])
+    user.models(
+        stock=feed,
+        ordered=merged_by("_row_key") + call("resequence", table, **ORDER | {"sequence": "string(id)"}),
+    )
+    user.dbt("run")
+
+    user.rows("update {s}.bins set qty = 11 where id = 1")
+    user.rows("insert overwrite {s}.bins values (1, 12), (3, 30), (4, 40)")
+    user.append("events", columns, [(b"\x81\x01", 1, 2)])
+    assert any("bins', 2)" in one.node.compiled_code for one in user.dbt("run"))
+    assert user.rows("select id, qty from {s}.stock where not is_deleted order by id") == [
+        (1, 12),
+        (3, 30),
+        (4, 40),
+    ]
+    ids, keys = zip(*user.rows("select hex(id), _row_key from {s}.ordered order by 1"), strict=True)
+    assert ids == ("61", "8001", "8101")
+    assert keys[0] == '{"sequence":{"col1":"a"},"number":1,"copy":1}'
+
+
+@pytest.mark.long(part="standalone")
+def test_unusual_keys_of_release_0_5_are_migrated_or_stop(user):
+    table = user.append("events", COLUMNS, [(128, 1, "a", 1), (128, 1, "A", 2)])
+    keys = {"collated": "collate(note, 'UTF8_LCASE')", "bytes": "string(unhex(hex(id)))"}
+    for name, key in keys.items():
+        user.models(**{name: merged_by("_row_key") + call("resequence", table, **ORDER | {"sequence": key})})
+    with user.release("4a1f08d4"):
+        user.dbt("run")
+    errors = user.errors("run")
+    assert "delete its sequence from the model" in errors.pop("bytes")
+    assert errors == {}
+    assert user.rows("select note, reason from {s}.collated order by load") == [
+        ("a", None),
+        ("A", "duplicate"),
+    ]
 
 
 @pytest.mark.parametrize("type_", ["timestamp", "timestamp_ntz", "date"])

@@ -6,6 +6,7 @@ from itertools import groupby
 import pytest
 from tests.oracle.contract import Arrival, Ruleset, Run
 from tests.oracle.simulator import simulate
+from tests.support.manual import blocks, read
 from tests.support.outside import SHARED, needs_outside_data
 from tests.support.plain_sequences import ARGUMENTS, CLOCK, COLUMNS, RULES, draw_events
 from tests.support.user_project import call
@@ -107,6 +108,62 @@ def test_a_bad_value_fails_only_its_row(user, session_settings, ansi):
     assert [row.is_at_noon for row in found if row.verdict == "released"] == [True] * 3
     assert user.rows(gaps) == [("b", 1, 2**63 - 2, "open")]
     assert sum(row.failure_count for row in user.rows(status)) == len(rows) - 6
+
+
+def test_gaps_need_no_time(user):
+    table = user.append("invoices", "invoice_no string", [(f"INV-000{n}",) for n in (9, 5, 6, 6)])
+    model = blocks(read("docs/resequence.md"), "sql")[0].replace("ref('invoices')", table)
+    status = model.replace("missing_numbers", "sequence_status")
+    assert [user.rows(one) for one in user.compiled(model, model.replace(", start='auto'", ""), status)] == [
+        [(7, 8, "open")],
+        [(1, 4, "open"), (7, 8, "open")],
+        [(7, 2, 1, 1, 0, 2, None, False, None)],
+    ]
+
+
+def test_the_spellings_of_a_collated_key_are_one_sequence(user):
+    if user.spark.version < "4":
+        pytest.skip("Spark 3.5 has no collations.")
+    rows = "select collate(id, 'UTF8_LCASE') as id, n, at from values ('a', 1, 1), ('A', 1, 2), ('A', 2, 3) as t (id, n, at)"
+    ordered, latest = user.compiled(
+        call("resequence", "'events'", sequence="id", number="n", arrived_at="timestamp_seconds(at)"),
+        call("latest_state", "'events'", key="id", order_by="at"),
+    )
+    assert [row.release_position for row in user.rows(f"with events as ({rows}) {ordered} order by at")] == [
+        1,
+        None,
+        2,
+    ]
+    assert [row.at for row in user.rows(f"with events as ({rows}) {latest}")] == [3]
+
+
+def test_the_data_tests_need_one_direction_for_a_whole_sequence(user):
+    def faulty(query, *sequences):
+        rows = [
+            (id_, at, *pair)
+            for id_, one in enumerate(sequences)
+            for at, pair in enumerate(zip(one, [*one[1:], None], strict=True))
+        ]
+        values = str(rows)[1:-1].replace("None", "null")
+        return {
+            row.id
+            for row in user.rows(
+                f"with given (id, at, valid_from, valid_to) as (values {values}) select * from ({query})"
+            )
+        }
+
+    periods, order = user.compiled(
+        call("test_contiguous_periods", "'given'", sequence_columns=["id"], order_by="at"),
+        call(
+            "test_in_sequence_order",
+            "'given'",
+            sequence_columns=["id"],
+            position_column="at",
+            number_column="valid_from",
+        ),
+    )
+    assert faulty(periods, [1, 10, 5], [1, 5, 10], [10, 5, 1]) == {0}
+    assert faulty(order, ["9", "10", "2", "3"], ["2", "9", "10"], ["10", "2", "9"]) == {0}
 
 
 @needs_outside_data

@@ -50,6 +50,7 @@ macros:
       - {name: from_column, type: string, description: "The start of a period. The default is valid_from."}
       - {name: to_column, type: string, description: "Its end. The default is valid_to."}
       - {name: order_by, type: "optional[string]", description: "The order of the periods, if their starts do not ascend."}
+      - {name: may_restart, type: bool, description: Whether the starts may go both up and down.}
   - name: test_events_are_readable
     description: "Data test: a model of debezium() has rows, and each declared column has readable values."
     arguments:

@@ -1,7 +1,7 @@
 {#- A model of debezium() has rows, and each declared column has readable values. One row of the result is one fault. -#}
 {% test events_are_readable(model, events=none, may_be_in_1970=[]) %}
 
-{%- set types = resequencer.types_of_columns(model) if execute and flags.WHICH in ['test', 'build', 'retry'] else {} %}
+{%- set types = resequencer.types_of_columns(model) if execute and flags.WHICH in ['test', 'build'] else {} %}
 
 with live as (
 

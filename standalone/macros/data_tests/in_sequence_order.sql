@@ -11,6 +11,7 @@ with windowed as (
 
     select
         {{ sequence_columns | join(', ') or 'true' }},
+        struct({{ sequence_columns | join(', ') or 'true' }}) as sequence_,
         {{ position_column }} as position_,
         {{ number_column }} as number_,
         lag({{ number_column }}) over (
@@ -21,11 +22,24 @@ with windowed as (
 
 ),
 
-validation_errors as (
+compared as (
 
     -- As text, 10 is below 9.
-    select * from windowed
-    where number_ < previous_number and coalesce(try_cast(string(number_) as bigint) < try_cast(string(previous_number) as bigint), true)
+    select
+        *,
+        number_ < previous_number as falls_as_stored,
+        coalesce(
+            try_cast(string(number_) as bigint) < try_cast(string(previous_number) as bigint), number_ < previous_number
+        ) as falls_as_number
+    from windowed
+
+),
+
+validation_errors as (
+
+    -- A whole sequence must ascend in one of the two ways.
+    select * from (select *, max(falls_as_stored) over (partition by sequence_) as sequence_falls_as_stored from compared)
+    where falls_as_number and sequence_falls_as_stored
 
 )
 

@@ -62,7 +62,8 @@
     )) -%}
     {{- resequencer._fitted_into_view(query) -}}
 
-    {%- if resequencer.can_check_input(events.debezium_events) -%}
+    {%- if resequencer.can_check_input(events.debezium_events, [events.value] + events.order_by) -%}
+        {%- do resequencer.check_changes(events.debezium_events ~ ' where true', {}, events.order_by) -%}
         {%- do resequencer.warn_of_first_mistakes(events) -%}
     {%- endif -%}
 {%- endmacro %}

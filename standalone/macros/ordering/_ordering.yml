@@ -5,7 +5,7 @@ macros:
       - {name: relation, type: relation, description: The input. It must keep its rows.}
       - {name: sequence, type: any, description: "The column or columns that name a sequence. With none, all rows are one sequence."}
       - {name: number, type: string, description: The column with the consecutive whole numbers.}
-      - {name: arrived_at, type: string, description: The column with the time of arrival.}
+      - {name: arrived_at, type: "optional[string]", description: The time of arrival. Only resequence and bake_time need it.}
       - {name: bake_time, type: "optional[string]", description: "How long a row waits for lower numbers, such as 10m. None waits forever."}
       - {name: start, type: any, description: "The first number, or auto. The default is 1."}
       - {name: is_last, type: "optional[string]", description: SQL that is true for the last row of a sequence.}

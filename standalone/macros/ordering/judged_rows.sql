@@ -17,7 +17,14 @@
                 when number < {{ rule.start }} then 'before_start'
                 when is_last and number <> try_add({{ rule.start }}, total - 1) then 'last_conflict'
             end as own_rejection
+        {%- if rule.start == 'lowest_number' %}
+        from (
+            select *, min(if(fault is null and arrived_us <= clock_us, number, null)) over ({{ in_sequence }}) as lowest_number
+            from ({{ resequencer.typed_rows(relation, rule) }})
+        )
+        {%- else %}
         from ({{ resequencer.typed_rows(relation, rule) }})
+        {%- endif %}
 
     ),
 

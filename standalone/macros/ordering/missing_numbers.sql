@@ -6,6 +6,7 @@
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix
     ) -%}
     {%- do resequencer.refuse_incremental_model('missing_numbers') -%}
+    {%- do resequencer.check_valid_rows(relation, rule, stops=true) -%}
 
     select
         {{ 'sequence_key.*,' if rule.sequence }}

@@ -25,11 +25,13 @@
     {#- Compares the input with the model. Unlike a cursor, that misses no row that lands late. -#}
     {%- set columns = [] -%}
     {%- for name in compared -%}{%- do columns.append(resequencer.backquoted(name)) -%}{%- endfor -%}
-    {%- set lost = 'The input of ' ~ model.name ~ ' has lost a row, and a merge cannot delete it. Fix: restore the row,'
-        ~ ' delete its sequence from the model, or use --full-refresh. The row: ' -%}
+    {%- set lost = 'The input of ' ~ model.name ~ ' no longer gives a stored ' ~ row_key ~ ', and a merge cannot delete it.'
+        ~ ' Fix: restore a lost row, delete its sequence from the model, or use --full-refresh. The row: ' -%}
     select distinct _sequence as _changed_key
     from (
-        select _sequence, _number, 1 as new_rows, _row_checksum, false as is_held
+        select
+            _sequence, {{ resequencer.row_key_of('_sequence', '_number', 1) }} as first_key,
+            0 as stored_copy, _row_checksum, false as is_held
         from (
             select
                 -- Spark uses these nulls only for the model's columns that the input lacks.
@@ -41,14 +43,32 @@
         )
         union all
         select
-            {{ rule.sequence_key }}, bigint(get_json_object({{ row_key }}, '$.number')),
-            -1, -{{ resequencer.checksum_of(columns) }}, {{ prefix }}verdict = 'pending'
+            {{ rule.sequence_key }}, regexp_replace({{ row_key }}, ':[0-9]+}$', ':1}'),
+            int(replace(substring_index({{ row_key }}, ':', -1), '}')), -{{ resequencer.checksum_of(columns) }}, {{ prefix }}verdict = 'pending'
         from {{ this }}
     )
-    group by _sequence, _number
+    group by _sequence, first_key
     having case
-        when sum(new_rows) < 0
-            then raise_error({{ resequencer.text_literal(lost) }} || to_json(struct(_sequence as sequence, _number as number)))
-        else sum(new_rows) > 0 or sum(_row_checksum) <> 0 or max(is_held)
+        when count_if(stored_copy = 0) < greatest(max(stored_copy), count_if(stored_copy > 0))
+            then raise_error({{ resequencer.text_literal(lost) }} || first_key)
+        -- Release 0.5.0 has judged the spellings of a collated sequence apart, and no checksum shows that.
+        else sum(_row_checksum) <> 0 or max(is_held) or {{ resequencer.is_collated('_sequence') }}
     end
+{%- endmacro %}
+
+{% macro row_key_of(sequence, number, copy) -%}
+    {#- JSON writes bytes that are not UTF-8 as the replacement character. Only such a sequence also has its `bytes` in the key. -#}
+    {%- set fields -%}
+        struct(
+            {{ sequence }} as sequence,
+            if(
+                regexp_replace(string({{ sequence }}), '^', '') <> string({{ sequence }}) and contains(to_json({{ sequence }}), string(x'EFBFBD')),
+                hex(string({{ sequence }})), null
+            ) as bytes,
+            {{ number }} as number,
+            {{ copy }} as copy
+        )
+    {%- endset -%}
+    {#- A session may be set to write null fields. -#}
+    replace({{ resequencer.exact_json(fields) }}, '},"bytes":null,', '},')
 {%- endmacro %}

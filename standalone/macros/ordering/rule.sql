@@ -2,13 +2,14 @@
     {#- The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL. -#}
     {%- do resequencer.check_relation_argument(relation) -%}
     {%- do resequencer.check_sql_argument('number', number, is_optional=false) -%}
-    {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
+    {%- do resequencer.check_sql_argument('arrived_at', arrived_at) -%}
+    {%- do resequencer.check_argument(arrived_at or bake_time is none, 'arrived_at', none, 'given with bake_time') -%}
     {%- do resequencer.check_sql_argument('is_last', is_last) -%}
     {%- do resequencer.check_sql_argument('total', total | string if total is integer else total) -%}
 
     {%- set is_number = modules.re.fullmatch('-?[0-9]+', start | string) and -(2 ** 63) <= start | int < 2 ** 63 -%}
     {%- do resequencer.check_argument(is_number or start == 'auto', 'start', start, "a whole number of 64 bits or 'auto'") -%}
-    {%- do resequencer.check_argument(is_number or bake_time is not none, 'bake_time', none, "given with start='auto'") -%}
+    {%- set starts_at_lowest = not is_number and bake_time is none -%}
 
     {%- set is_name = prefix is string and modules.re.fullmatch('([A-Za-z_][A-Za-z0-9_]*)?', prefix) -%}
     {%- do resequencer.check_argument(is_name, 'prefix', prefix, "the start of a column's name, such as 'seq_'") -%}
@@ -18,13 +19,13 @@
         'sequence': columns,
         'sequence_key': 'struct(' ~ (columns | join(', ') or 'true') ~ ')',
         'number': number,
-        'arrived_at': arrived_at,
+        'arrived_at': arrived_at or 'timestamp_seconds(0)',
         'tiebreak': resequencer.list_argument('tiebreak', tiebreak),
         'bake_us': resequencer._bake_time_us(bake_time),
-        'start': start ~ 'L' if is_number else 'bigint(null)',
+        'start': start ~ 'L' if is_number else 'lowest_number' if starts_at_lowest else 'bigint(null)',
         'has_last': is_last is not none or total is not none,
         'is_last': is_last or 'null',
-        'total': 'null' if total is none else total,
+        'total': 'null' if total is none or starts_at_lowest else total,
         'clock': resequencer._clock_of(as_of),
     }) -%}
 {%- endmacro %}

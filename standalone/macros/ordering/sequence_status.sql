@@ -6,6 +6,7 @@
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix
     ) -%}
     {%- do resequencer.refuse_incremental_model('sequence_status') -%}
+    {%- do resequencer.check_valid_rows(relation, rule) -%}
 
     select
         {{ 'sequence_key.*,' if rule.sequence }}
@@ -18,7 +19,7 @@
         last_number as {{ prefix }}last_number,
         first_number is not null and last_number is not null and missing_count = 0 as {{ prefix }}is_complete,
         -- A sequence closes when its last number is both known and reached.
-        timestamp_micros(if(reached_us is null, null, greatest(reached_us, announced_us))) as {{ prefix }}closed_at
+        timestamp_micros(if({{ 'reached_us is null' if arrived_at else 'true' }}, null, greatest(reached_us, announced_us))) as {{ prefix }}closed_at
     from (
         select
             sequence_key,

@@ -3,7 +3,7 @@
     select
         input_row, sequence_key, number, arrived_us, is_last, total, clock_us,
         -- Sorting by a hash first is faster.
-        xxhash64(sequence_key) as sequence_hash,
+        {{ resequencer.hash_of_key('sequence_key') }} as sequence_hash,
         -- The order of arrival. The row's hash makes every run choose the same one of two tied copies.
         struct(arrived_us as us, tiebreak, number, xxhash64(string(input_row)) as row_hash) as arrival,
         case

@@ -38,6 +38,13 @@
     {%- do return(dict(asked, columns=columns, written=written, filled=filled, own=own)) -%}
 {%- endmacro %}
 
+{% macro key_columns(asked) -%}
+    {#- The key of an input row as {name: SQL}. -#}
+    {%- set key = resequencer.named_columns(asked.key) -%}
+    {%- for name in asked.key if name in asked.columns -%}{%- do key.update({name: asked.columns[name]}) -%}{%- endfor -%}
+    {%- do return(key) -%}
+{%- endmacro %}
+
 {% macro keeps_earlier_value(name, asked) -%}
     {#- SQL over a version: whether it leaves this column as it was. It is empty if no version can. -#}
     {%- do return([

@@ -80,6 +80,10 @@
     case
         {%- for name in asked.key %}
         when row_key.{{ resequencer.backquoted(name) }} is null then raise_error({{ resequencer.text_literal(resequencer.null_key_error(name)) }})
+        {%- if not asked.columns %}
+        when state.{{ resequencer.backquoted(name) }} <> row_key.{{ resequencer.backquoted(name) }}
+            then raise_error('A key is text, but not UTF-8. Fix: give the argument columns, because the input is no table or view.')
+        {%- endif %}
         {%- endfor %}
         {%- if asked.is_history %}
         when is_current and version_number < extra.of_key.stored_count
@@ -100,8 +104,4 @@
         {{ stored.reading }} as reading
     )) as _last_run,
     greatest(extra.of_key.load, {{ 'null' if stored.cursor is none else stored.cursor }}) as _last_load
-{%- endmacro %}
-
-{% macro null_key_error(name) -%}
-    The key column {{ name }} is null in a row, and a merge cannot match that. Fix: filter or fill it in the input.
 {%- endmacro %}

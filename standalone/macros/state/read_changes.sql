@@ -1,8 +1,7 @@
 {% macro read_changes(relation, asked, stored, sender) -%}
     {#- The query of the unread input rows, with the truncates among them. -#}
     {%- set loaded_at = '_load_value' if sender else asked.loaded_at -%}
-    {%- set key, place = resequencer.named_columns(asked.key), sender.place or resequencer._place_of(asked) -%}
-    {%- for name in asked.key if name in asked.columns -%}{%- do key.update({name: asked.columns[name]}) -%}{%- endfor -%}
+    {%- set key, place = resequencer.key_columns(asked), sender.place or resequencer._place_of(asked) -%}
     select
         {{ resequencer.struct_of(key) }} as row_key,
         {{ place }} as place,

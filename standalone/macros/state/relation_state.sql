@@ -5,6 +5,8 @@
     -#}
     {%- set asked = resequencer.relation_arguments(relation, asked, sender) -%}
     {%- set stored = resequencer.stored_model(relation, asked, sender) -%}
+    {%- if not sender -%}{%- do resequencer.check_state_input(relation, asked, stored) -%}{%- endif -%}
+
     {%- set is_ended = 'if(place is null, not one.is_applied, one.place > place' ~ (' and ' ~ sender.is_in_truncate if sender) ~ ')' -%}
     {%- set versions -%}
         with _changes as (

@@ -31,10 +31,10 @@
         {%- do resequencer._add_earlier_runs(stored, asked) -%}
     {%- endif -%}
 
-    {%- if asked.loaded_at and stored.cursor is none and resequencer.can_be_queried(relation) -%}
+    {%- if asked.loaded_at and stored.cursor is none and resequencer.can_be_queried(relation, [asked.loaded_at]) -%}
         {%- set loads = '(select ' ~ asked.loaded_at ~ ' as load from ' ~ relation ~ ')' -%}
         {%- do resequencer.check_load_type(resequencer.types_of_columns(loads)['load'], asked) -%}
-    {%- elif asked.loaded_at and resequencer.can_be_queried(relation) and not resequencer.is_partial_run() -%}
+    {%- elif asked.loaded_at and resequencer.can_be_queried(relation, [asked.loaded_at]) and not resequencer.is_partial_run() -%}
         {%- do resequencer.warn_of_restarted_loads(relation, asked, stored) -%}
     {%- endif -%}
     {%- if stored.types and resequencer.is_partial_run() -%}

@@ -19,7 +19,7 @@
 {% macro _warn_of_lost_rows(relation, asked, stored, sender) -%}
     {%- set effect = 'The next change of such a key stops the run, unless you restore its rows.' if asked.is_history
         else "Such a key's next change wins, even if it is older than the stored row." -%}
-    {%- if not resequencer.can_be_queried(relation) -%}
+    {%- if not resequencer.can_be_queried(relation, [asked | string]) -%}
         {%- do log(model.name ~ ' is being upgraded, and cannot check whether its input has lost rows of a key. ' ~ effect, info=true) -%}
         {%- do return(none) -%}
     {%- endif -%}

@@ -1,0 +1,42 @@
+{% macro check_state_input(relation, asked, stored) -%}
+    {#- Checks the input of a new model, or the new loads of a stored one. A check of a later run must not grow with the input. -#}
+    {%- set key = resequencer.key_columns(asked) if resequencer.is_incremental_model() else {} -%}
+    {%- set expressions = key.values() | list + asked.order_by + [asked.truncated_when, asked.loaded_at] -%}
+    {%- if (not stored.types or stored.cursor is not none) and resequencer.can_be_queried(relation, expressions) -%}
+        {%- set rows = relation ~ ' where ' ~ stored.is_unread ~ ' and (' ~ (asked.truncated_when or 'false') ~ ') is not true' -%}
+        {%- do resequencer.check_changes(rows, key, asked.order_by) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro check_changes(rows, key, order_by) -%}
+    {#- Stops at a null key, and warns of numbers that are ordered as text. Without text, Spark looks only for the nulls. -#}
+    {%- if not order_by -%}{%- do return(none) -%}{%- endif -%}
+    {%- set is_null, is_text, is_mixed = {}, [], {} -%}
+    {%- for name in key -%}{%- do is_null.update({name: 'isnull(' ~ key[name] ~ ')'}) -%}{%- endfor -%}
+    {%- for part in order_by -%}
+        {%- do is_text.append('startswith(typeof(' ~ part ~ "), 'string')") -%}
+        {%- do is_mixed.update({part: "min(@ rlike '^-?[0-9]+$') and min(length(@)) < max(length(@))" | replace('@', 'texts[' ~ loop.index0 ~ ']')}) -%}
+    {%- endfor -%}
+    {%- set query -%}
+        select to_json(struct(max(null_keys) as null_keys, {{ resequencer.names_where(is_mixed) }} as mixed_parts))
+        from (
+            select
+                {{ resequencer.names_where(is_null) }} as null_keys,
+                array({% for part in order_by %}if({{ is_text[loop.index0] }}, nullif(string(binary(string({{ part }}))), ''), null), {% endfor %}null) as texts
+            from {{ rows }} and ({{ (is_null.values() | list + is_text) | join(' or ') }})
+            limit 100000
+        )
+    {%- endset -%}
+
+    {%- set found = fromjson(run_query(query).rows[0][0]) -%}
+    {%- for name in found.get('null_keys') or [] -%}{%- do exceptions.raise_compiler_error(resequencer.null_key_error(name)) -%}{%- endfor -%}
+    {%- for part in found.mixed_parts -%}
+        {%- do resequencer.warn_of_input(
+            part ~ " is text, so '9' counts as newer than '10'. Fix: write cast(" ~ part ~ ' as decimal(38,0)) in order_by.'
+        ) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro null_key_error(name) -%}
+    The key column {{ name }} is null in a row, and a merge cannot match that. Fix: filter or fill it in the input.
+{%- endmacro %}
