@@ -26,7 +26,15 @@
 {%- endmacro %}
 
 {% macro warn_of_input(text) -%}
-    {%- do exceptions.warn(model.name ~ ': ' ~ text) -%}
+    {%- do exceptions.warn('Warning for ' ~ model.name ~ ': ' ~ text) -%}
+{%- endmacro %}
+
+{% macro analyzed_apart(query) -%}
+    {#-
+        The query as a relation. Spark gives up after 100 passes of its analyzer. Each nested select takes about two, and in Spark 3.5
+        each nested function takes one. A lateral subquery has its own count.
+    -#}
+    (select apart.* from values (1) as one_row, lateral ({{ query }}) as apart)
 {%- endmacro %}
 
 {% macro types_of_columns(relation) -%}

@@ -60,7 +60,13 @@ def test_a_first_mistake_is_loud(user):
 
     user.rows("create table {s}.stored using parquet as select * from {s}.wrong")
     tables = [
-        {"name": name, "data_tests": ["resequencer.events_are_readable"]} for name in ("stored", "empty")
+        {
+            "name": name,
+            "data_tests": [
+                {"resequencer.events_are_readable": {"arguments": {"events": f"{user.schema}.events"}}}
+            ],
+        }
+        for name in ("stored", "empty")
     ]
     user.rows("create table {s}.empty like {s}.stored")
     (user.root / "models/tests.yml").write_text(

@@ -45,7 +45,7 @@
         {%- endif -%}
     {%- endfor -%}
     {%- set events = dict(events, large=large) -%}
-    {%- set decoded = '(' ~ resequencer.decoded_events('_needed', events) ~ ')' -%}
+    {%- set decoded = resequencer.analyzed_apart(resequencer.decoded_events('_needed', events)) -%}
 
     {%- set query = resequencer.relation_state(events.debezium_events, dict(
         asked, events=events, key=events.key, columns=columns, unchanged_when=dict(unchanged, **asked.unchanged_when),
@@ -79,9 +79,10 @@
 
 {% macro _with_needed_events(asked, stored) -%}
     {%- set unread = asked.events.debezium_events ~ ' where ' ~ stored.is_unread -%}
+    {%- set envelopes = resequencer.debezium_envelopes(unread, asked.events, asked.loaded_at) -%}
     with _needed as (
 
-        {{ resequencer.needed_events(resequencer.debezium_envelopes(unread, asked.events, asked.loaded_at), asked, stored) }}
+        {{ resequencer.needed_events(resequencer.analyzed_apart(envelopes), asked, stored) }}
 
     )
 {%- endmacro %}

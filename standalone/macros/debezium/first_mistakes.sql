@@ -11,7 +11,7 @@
             {%- do resequencer.warn_of_input('No event matches table=' ~ events.tables ~ '. Fix: give one of ' ~ others[:20] | join(', ') ~ '.') -%}
         {%- endif -%}
     {%- elif events.tables and not sample.names_table -%}
-        {%- do resequencer.warn_of_input('The events name no table, so all are read. Fix: leave out table, and filter the input by topic in a view.') -%}
+        {%- do resequencer.warn_of_input('The events name no table, so all are read. Fix: leave out the argument table, and filter the input by topic in a view.') -%}
     {%- elif '*' in events.tables | join -%}
         {%- do log(model.name ~ ' reads these tables: ' ~ resequencer._tables_of_events(events) | join(', '), info=true) -%}
     {%- elif sample.is_snapshot and events.tables -%}
@@ -19,7 +19,7 @@
     {%- endif -%}
 
     {%- if sample.get('names_table') and not sample.names_schema and '.' in events.tables | join -%}
-        {%- do resequencer.warn_of_input('The events name no schema, so table matches every schema. Fix: add schema or db to add.fields.') -%}
+        {%- do resequencer.warn_of_input('The events name no schema, so table=' ~ events.tables ~ ' matches every schema. Fix: add schema or db to add.fields.') -%}
     {%- endif -%}
     {%- if 'offset' in events.order_by[:1] | join | lower and (events.tables[1:] or '*' in events.tables | join) -%}
         {%- do resequencer.warn_of_input('Offsets do not order the changes of several topics. Fix: begin order_by with a time.') -%}
@@ -38,7 +38,7 @@
 {%- endmacro %}
 
 {% macro _sample_of_events(events) -%}
-    {%- set envelopes = '(' ~ resequencer.debezium_envelopes(events.debezium_events, events) ~ ' limit 2000)' -%}
+    {%- set envelopes = resequencer.analyzed_apart(resequencer.debezium_envelopes(events.debezium_events, events) ~ ' limit 2000') -%}
     {%- set snapshot_key = ('_table, ' if events.order_by else '_log, _table, ') ~ resequencer.struct_of(resequencer.named_columns(events.key)) -%}
     {%- set query -%}
         select to_json(struct(
@@ -83,7 +83,7 @@
         {#- The column may have been added after the sample. -#}
         {%- if not resequencer._tables_of_events(events, 'where map_contains_key(_fields, ' ~ resequencer.text_literal(name) ~ ') limit 1') -%}
             {%- set others = fields | reject('in', events.types) | list -%}
-            {%- do resequencer.warn_of_input('The column ' ~ name ~ ' is in no event. Fix: check its spelling and case. The unused fields are ' ~ others[:20] ~ '.') -%}
+            {%- do resequencer.warn_of_input('The column ' ~ name ~ ' is in no event. Fix: check its spelling and case. The events also have ' ~ others[:20] ~ '.') -%}
         {%- endif -%}
     {%- elif found.is_unreadable -%}
         {%- set setting = {'decimal': 'decimal.handling.mode', 'binary': 'binary.handling.mode', 'time': 'connector.class', 'timestamp': 'time.precision.mode'} -%}

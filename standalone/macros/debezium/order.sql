@@ -57,11 +57,11 @@
     {%- endset -%}
     select inline(array(struct(*))) from (
         {%- if asked.needs_all_events or stored.is_upgrade %}
-        select * from ({{ envelopes }}) distribute by {{ key }}
+        select * from {{ envelopes }} distribute by {{ key }}
         {%- else %}
         select * from (
             select *, rank() over (partition by xxhash64(_kind), _kind order by _log desc) as _age
-            from (select *, struct({{ key }}, _table, _step, _unchanged, _log is null) as _kind from ({{ envelopes }}))
+            from (select *, struct({{ key }}, _table, _step, _unchanged, _log is null) as _kind from {{ envelopes }})
         )
         where _age = 1
         {%- endif %}

@@ -48,8 +48,8 @@
     {%- set any_row = 'select 1 from ' ~ relation -%}
     {%- if modules.re.match(resequencer._whole_number_types(), stored.load_type)
         and not run_query(any_row ~ ' where ' ~ stored.is_unread ~ ' limit 1').rows and run_query(any_row ~ ' limit 1').rows -%}
-        {%- do exceptions.warn(
-            model.name ~ ' reads no row, because ' ~ asked.loaded_at ~ ' is below ' ~ stored.cursor ~ ' in the whole input.'
+        {%- do resequencer.warn_of_input(
+            'The run reads no row, because ' ~ asked.loaded_at ~ ' is below ' ~ stored.cursor ~ ' in the whole input.'
             ~ " If the numbers have restarted, write loaded_at='" ~ asked.loaded_at ~ ' + ' ~ (stored.cursor + 1) ~ "'."
         ) -%}
     {%- endif -%}

@@ -40,7 +40,7 @@
 {% macro _with_truncates(versions, truncates, is_ended) -%}
     {#-
         A version is followed by a delete if a truncate comes before the key's next version. That delete is not `is_sent`.
-        Spark gives up on a query after 100 passes of its analyzer, and each nested select takes about two. `lateral` restarts that count.
+        analyzed_apart explains the word `lateral`.
     -#}
     select
         bucket, row_key, tie, extra,

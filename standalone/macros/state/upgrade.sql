@@ -39,6 +39,6 @@
     {%- endset -%}
     {%- set count = run_query(query).rows[0][0] -%}
     {%- if count -%}
-        {%- do exceptions.warn('The input of ' ~ model.name ~ ' has already lost rows of ' ~ count ~ ' of its keys. ' ~ effect) -%}
+        {%- do exceptions.warn('Warning: the input of ' ~ model.name ~ ' has already lost rows of ' ~ count ~ ' of its keys. ' ~ effect) -%}
     {%- endif -%}
 {%- endmacro %}
