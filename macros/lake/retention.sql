@@ -41,7 +41,7 @@
                 ).rows[0][0] or 0 -%}
                 {%- set referenced = (_referenced_ingests(until_us) + [-1]) | join(', ') -%}
                 {%- do run_query(
-                    'delete from ' ~ arrivals ~ " where kind in ('record', 'unreadable', 'missed') and ingest_batch <= " ~ last
+                    'delete from ' ~ arrivals ~ " where kind in ('record', 'unreadable', 'missed', 'known') and ingest_batch <= " ~ last
                     ~ ' and shiftright(intake, 24) not in (' ~ referenced ~ ')'
                 ) -%}
                 {%- if old[3] is not none -%}{%- do _delete_expired_routing(old[3], last, referenced) -%}{%- endif -%}

@@ -93,10 +93,13 @@
     {%- elif value.get('path') is not none and value.get('relation') is not none -%}
         {%- do setting_error(setting, 'has both path and relation', 'remove one') -%}
     {%- endif -%}
-    {%- set known = ['readChangeFeed', 'startingVersion', 'failOnDataLoss'] -%}
+    {%- set known = ['readChangeFeed', 'startingVersion', 'failOnDataLoss', 'compareBy'] -%}
     {%- for name, given in options.items() -%}
         {%- do unknown_name_error(setting ~ '.options', name, known) if name | lower not in known | map('lower') -%}
-        {%- set pattern, wanted = ('[0-9]+', 'a version number') if name | lower == 'startingversion' else ('true|false', 'true or false') -%}
+        {%- set pattern, wanted = {
+            'startingversion': ('[0-9]+', 'a version number'),
+            'compareby': ('(?s)[^[{].*', 'one text, such as "id, old_name as new_name"'),
+        }.get(name | lower, ('true|false', 'true or false')) -%}
         {%- if not modules.re.fullmatch(pattern, given if given is string else given | tojson) -%}
             {%- do setting_error(setting ~ '.options.' ~ name, 'is ' ~ given | tojson, 'use ' ~ wanted) -%}
         {%- endif -%}

@@ -26,6 +26,7 @@
 {%- do plan_write(ingest.number) if ingest.files -%}
 {#- For a table with a cursor per partition, each partition is treated as a file. -#}
 {%- set by_partition = settings().landing.format == 'table' -%}
+{%- set has_kinds = by_partition or ingest.files | selectattr('has_all_rows') | list -%}
 {%- set has_files = settings().landing.format not in ['table', 'kafka'] -%}
 {%- set has_values = settings().landing.format == 'parquet' and ingest.files | length > 0 -%}
 {#- The source is named only for the lineage graph. -#}
@@ -82,7 +83,7 @@ numbered as (
         {{ 'timestamp_micros(files.file_modified_us)' if has_files else 'cast(null as timestamp)' }} as file_modified_at,
         cast(null as string) as record_schema,
         shiftleft(cast({{ ingest.number }} as bigint), 24) + files.file_number as intake,
-        {{ 'records.kind' if by_partition else "if(records.is_readable, 'record', 'unreadable')" }} as kind,
+        {{ 'records.kind' if has_kinds else "if(records.is_readable, 'record', 'unreadable')" }} as kind,
         cast({{ ingest.number }} as bigint) as ingest_batch,
         timestamp_micros({{ ingest.clock_us }}) as ingested_at,
         coalesce({{ is_in_untimed_member(ingest.files, 'records.file_path', 'records.place') }}, files.is_untimed) as is_timed_by_file,

@@ -43,11 +43,12 @@ models:
         description: >
           record, file, or unreadable: a record that could not be read, or a file that could not be read to its end. A table has two
           more kinds. missed is a row that appeared too late. rebuilt marks a full refresh, which has read the earlier missed rows.
+          known is a row of a view that was read before, stored again after a change of columns. It is not a message.
         data_tests:
           - not_null: {config: *unless_lean}
           - accepted_values:
               arguments:
-                values: [record, file, unreadable, missed, rebuilt]
+                values: [record, file, unreadable, missed, rebuilt, known]
               config: *unless_lean
       - name: ingest_batch
         description: 1, 2, 3 … one per ingest that found files.
@@ -62,7 +63,7 @@ models:
       - name: read_state
         description: >
           In a row of kind file, the file's size, checksum and number of records read, as JSON. Null if Python has not read the
-          file.
+          file. For a Delta commit, the table's id and its columns and types.
       - name: line
         description: The record's line in its file. It is set only if Python has read the record, or the setting records has split it.
       - name: record_values

@@ -34,7 +34,9 @@
 
     {%- for commit in commits -%}
         {%- set state = {'table': table.id} -%}
-        {%- do state.update(columns=table_fields(table.relation) | list) if loop.last -%}
+        {%- set fields = commit.get('fields') or (table_fields(table.relation) if loop.last) -%}
+        {%- do state.update(columns=fields | list, types=fields.values() | list) if fields -%}
+        {%- do state.update(has_all_rows=true) if commit.has_all_rows -%}
         {%- do commit.update(
             number=loop.index0,
             path=table.location ~ '@v' ~ commit.version ~ '-' ~ table.id[:8],
@@ -72,13 +74,24 @@
 {%- endmacro %}
 
 {% macro _unread_rows(table, rows_) -%}
-    {#- The rows of which the lake has no copy, as one commit. There is no commit without such rows. -#}
-    {%- set query = rows_without_copy(table, rows_, table.newest) -%}
+    {#-
+        The rows of which the lake has no copy, as one commit, or no commit if there is nothing to store.
+        After a change of columns the commit has_all_rows, so that later runs compare in the new columns alone.
+    -#}
+    {%- set copies = stored_copies(table.copies, rows_) if table.copies is not none else {} -%}
+    {%- set has_all_rows = copies.get('are_outdated', false) -%}
+    {%- set query = rows_not_in(rows_, copies.get('rows'), table.newest, copies.get('partial'), has_all_rows) -%}
     {%- set count_query -%}
         select count(*) from ({{ query }})
     {%- endset -%}
+
     {%- set count = run_query(count_query).rows[0][0] | int -%}
-    {%- do return([{'version': table.newest, 'count': count, 'query': query}] if count else []) -%}
+    {%- if count -%}
+        {%- do return([{'version': table.newest, 'count': count, 'query': query, 'has_all_rows': has_all_rows}]) -%}
+    {%- endif -%}
+
+    {#- A lake of an earlier release stores the types at once, before they can change. -#}
+    {%- do return([{'version': table.newest}] if copies and not copies.are_typed and not has_all_rows else []) -%}
 {%- endmacro %}
 
 {% macro _unread_commits(landing, table, positions) -%}

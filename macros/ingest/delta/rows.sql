@@ -1,14 +1,15 @@
 {% macro delta_records(commits) -%}
     {#-
         The rows of commits (new_delta_commits) in the form of landing_records.
-        Each commit's query gives version, place and raw_record.
+        Each commit's query gives version, place and raw_record. A commit that has_all_rows comes alone, and adds kind.
     -#}
     {%- set queries = commits | selectattr('query') | map(attribute='query') | unique(case_sensitive=true) | list -%}
     {%- if not queries -%}
         {%- do return(no_records()) -%}
     {%- endif -%}
 
-    select /*+ broadcast(commits) */ file_path, place, raw_record, cast(null as string) as record_json
+    select /*+ broadcast(commits) */
+        file_path, place, raw_record, cast(null as string) as record_json{{ ', kind' if commits[0].has_all_rows }}
     from (
         {%- for query in queries %}
         {{ query }}
@@ -331,10 +332,14 @@
 
     {%- if not _has_all_files(table, current) -%}
         {%- do return(none) -%}
-    {%- elif earlier is none or _has_all_files(table, earlier) -%}
+    {%- endif -%}
+
+    {%- do commit.update(fields=table_fields(current)) -%}
+    {%- if earlier is none or _has_all_files(table, earlier) -%}
         {%- do return(rows_not_in(current, earlier, commit.version)) -%}
     {%- elif is_first and table.copies is not none -%}
-        {%- do return(rows_without_copy(table, current, commit.version)) -%}
+        {%- set copies = stored_copies(table.copies, current) -%}
+        {%- do return(rows_not_in(current, copies.rows, commit.version, copies.partial)) -%}
     {%- endif -%}
     {%- do return(none) -%}
 {%- endmacro %}

@@ -60,8 +60,16 @@ def test_a_rebuilt_model_gives_each_row_once_in_order_and_its_bytes_as_text(mode
     assert decoded(model) == [("a" if n else "/w==", f"hi {n}") for n in range(51)]
 
     model.query("drop table {s}.model")
+    columns += ", string(timestamp_seconds(id)) as ordered_at, 'a' as note"
+    model.variables["landing"]["options"] = {"compareBy": "n"}
     model.query(f"create view {{s}}.model as {numbers(52, columns)}")
     assert loaded(model) == list(range(52))
+
+    del model.variables["landing"]["options"]
+    # A cast is no change. A new value in a column that the view has gained is one.
+    columns = columns.replace("string(", "(").replace("'a' as note", "if(id = 7, 'b', 'a') as note")
+    model.query(f"create or replace view {{s}}.model as {numbers(53, columns)}")
+    assert sorted(loaded(model)) == sorted([*range(53), 7])
 
 
 @pytest.mark.long(part="sources")
@@ -69,14 +77,26 @@ def test_a_model_changes_between_a_view_and_a_table(model):
     model.query(f"create view {{s}}.model as {numbers(2)}")
     assert "names a view" in model.start_error(retain="30d")
     assert loaded(model) == [0, 1]
-    wider = "id as n, now() as built_at"
+    wider = "id as n, 'a' as note"
     model.query(f"create or replace view {{s}}.model as {numbers(3, wider)}")
     assert loaded(model) == [0, 1, 2]
     model.query("create or replace view {s}.model as values (0L, 'a'), (0L, 'b') as rows_ (n, gained)")
-    assert "differ only in a new or renamed column" in model.refusal(*ARRIVALS)
+    assert "the option compareBy" in model.refusal(*ARRIVALS)
     model.query("drop view {s}.model")
     rebuild(model, numbers(4, wider))
     assert loaded(model) == [0, 1, 2, 3]
+
+
+@pytest.mark.long(part="sources")
+def test_a_lake_without_types_stores_them_in_an_idle_run(model):
+    model.query(f"create view {{s}}.model as {numbers(2, 'id as n, timestamp_seconds(id) as t')}")
+    assert loaded(model) == [0, 1]
+    as_in_0_5_0 = "to_json(from_json(read_state, 'table string, columns array<string>'))"
+    model.query(f"update {{s}}.resequencer__arrivals set read_state = {as_in_0_5_0} where kind = 'file'")
+    assert loaded(model) == [0, 1]
+    as_text = numbers(3, "id as n, string(timestamp_seconds(id)) as t")
+    model.query(f"create or replace view {{s}}.model as {as_text}")
+    assert loaded(model) == [0, 1, 2]
 
 
 @pytest.mark.long(part="sources")
@@ -163,7 +183,7 @@ def test_an_edited_dbt_model_gives_each_row_once(lake, tmp_path):
     (tmp_path / "dbt_project.yml").write_text(
         "{name: shop, profile: resequencer, models: {+file_format: delta}, flags: {send_anonymous_usage_stats: false}}"
     )
-    landing = {"format": "delta", "relation": "{{ ref('model') }}"}
+    landing = {"format": "delta", "relation": "{{ ref('model') }}", "options": {"compareBy": "n"}}
     project = Project.in_folder(tmp_path, root=tmp_path, variables={"landing": landing})
     for kind, count, columns in (
         ("table", 2, "id as n, id as before, 'a' as dropped"),
