@@ -4,6 +4,7 @@
         of path and in the form of new_landing_files: [{number, path, size, modified_us, is_readable, topic, partition,
         first, next, has_records, before_us}]. first and next are the first offset and the one after the last.
         before_us is the modified_us of the partition's last manifest row.
+        stored_failures is the number of the topic's undecodable values in the table `arrivals`.
     -#}
     {%- if not execute -%}
         {%- do return([]) -%}
@@ -25,7 +26,7 @@
     {%- if not manifest and not ranges | selectattr('contents') | list -%}
         {%- do return([]) -%}
     {%- endif -%}
-    {%- do return(_kafka_ranges_as_files(ranges, manifest)) -%}
+    {%- do return(_kafka_ranges_as_files(ranges, manifest, arrivals)) -%}
 {%- endmacro %}
 
 {% macro _set_start_offsets(landing, options, partitions, manifest) -%}
@@ -47,9 +48,10 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro _kafka_ranges_as_files(ranges, manifest) -%}
+{% macro _kafka_ranges_as_files(ranges, manifest, arrivals) -%}
     {#- The ranges of the partitions that are new or have advanced, in the form of new_landing_files. -#}
     {%- set files, follows_offsets = [], has_mode('counts_arrivals') -%}
+    {%- set failing = manifest.values() | selectattr('failures') | list -%}
 
     {%- for range in ranges if range.path not in manifest or range.next not in [none, manifest[range.path].next] -%}
         {%- set before_us, contents = manifest.get(range.path, {}).get('modified_us'), range.contents -%}
@@ -73,6 +75,8 @@
             'before_us': before_us | tojson,
             'value_count': contents.value_count if contents else 0,
             'framed': contents.framed if contents else 0,
+            'stored_failures': failing | selectattr('topic', 'eq', range.topic) | sum('failures'),
+            'arrivals': arrivals | string,
         }) -%}
     {%- endfor -%}
     {%- do return(files) -%}
@@ -231,7 +235,7 @@
 {% macro _kafka_manifest(arrivals) -%}
     {#-
         The state of each partition in the manifest of `arrivals` (none on the first run): {path: {topic, partition,
-        next, modified_us}}. next is the offset where reading continues.
+        next, modified_us, failures}}. failures counts undecodable values. next is the offset where reading continues.
         It is none for a partition that a run has seen but not begun.
     -#}
     {%- if arrivals is none -%}
@@ -241,10 +245,11 @@
     {%- set query -%}
         select
             file_path,
-            max(place) as next,
-            max_by(unix_micros(file_modified_at), intake) as modified_us
+            max(place) filter (where kind = 'file') as next,
+            max_by(unix_micros(file_modified_at), intake) filter (where kind = 'file') as modified_us,
+            count_if(kind = 'unreadable') as failures
         from {{ arrivals }}
-        where kind = 'file' and file_path rlike '^[A-Za-z0-9._-]+-[0-9]+$'
+        where kind in ('file', 'unreadable') and file_path rlike '^[A-Za-z0-9._-]+-[0-9]+$'
         group by file_path
     {%- endset -%}
 
@@ -256,6 +261,7 @@
             'partition': partition,
             'next': none if row.next is none else row.next | int,
             'modified_us': none if row.modified_us is none else row.modified_us | int,
+            'failures': row.failures | int,
         }}) -%}
     {%- endfor -%}
     {%- do return(manifest) -%}

@@ -63,11 +63,12 @@
 
 {% macro _check_undecodable_values(landing, ranges, decoded) -%}
     {#-
-        Stops the run if most new values of a topic fail.
+        Stops the run if most new values of a topic fail, or all its values over several runs.
         That points to a wrong schema, and the failures would be final.
     -#}
     {%- set least = 20 -%}
-    {%- if landing.value.accept_undecodable or ranges | sum('value_count') < least -%}
+    {%- set new, stored = ranges | sum('value_count'), ranges | map(attribute='stored_failures') | max -%}
+    {%- if landing.value.accept_undecodable or not new or new + stored < least -%}
         {%- do return(none) -%}
     {%- endif -%}
 
@@ -84,15 +85,19 @@
         where schema_id is null or schema_id not in ('{{ accepted }}')
         {%- endif %}
         group by topic
-        having failed >= {{ least }} and failed * 2 > total
+        having failed * 2 > total
         order by topic
     {%- endset -%}
 
     {%- set problems = [] -%}
     {%- for topic, failed, total, example in run_query(query).rows -%}
-        {%- do problems.append(
-            failed ~ ' of the ' ~ total ~ ' new values of the topic ' ~ topic ~ '. For example, ' ~ example
-        ) -%}
+        {%- set values = failed ~ ' of the ' ~ total ~ ' new values of the topic ' ~ topic -%}
+        {%- set range, missing = ranges | selectattr('topic', 'eq', topic) | first, least - failed | int -%}
+        {%- if missing <= 0 -%}
+            {%- do problems.append(values ~ '. For example, ' ~ example) -%}
+        {%- elif failed == total and range.stored_failures >= missing and _ends_with_failures(range, missing, accepted) -%}
+            {%- do problems.append(values ~ ', after at least ' ~ missing ~ ' failures in a row. For example, ' ~ example) -%}
+        {%- endif -%}
     {%- endfor -%}
 
     {%- if problems -%}
@@ -103,4 +108,34 @@
             ' To accept these values as failures, run once with value.accept_undecodable: true'
         ) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _ends_with_failures(range, count, accepted) -%}
+    {#- Whether the last `count` stored values of a range's topic have all failed. Tombstones and accepted ids do not count. -#}
+    {%- set of_topic -%}
+        from {{ range.arrivals }}
+        where regexp_replace(file_path, '-[0-9]+$', '') = {{ sql_text(range.topic) }}
+    {%- endset -%}
+    {%- set failures_query -%}
+        select shiftright(intake, 24) as ingest
+        {{ of_topic }} and kind = 'unreadable'
+        {%- if accepted %}
+            and regexp_extract(fault, '^the value has the schema id ([^,]+),') not in ('{{ accepted }}')
+        {%- endif %}
+        order by intake desc
+        limit {{ count }}
+    {%- endset -%}
+    {%- set failures = run_query(failures_query).rows -%}
+    {%- if failures | length < count -%}
+        {%- do return(false) -%}
+    {%- endif -%}
+
+    {#- Partitions have no common order, so one decoded value ends the series for its whole run. -#}
+    {%- set decoded_query -%}
+        select 1 as n
+        {{ of_topic }} and kind = 'record' and intake >= {{ (failures[-1][0] | int) * 2 ** 24 }}
+            and get_json_object(raw_record, '$.value_base64') is not null
+        limit 1
+    {%- endset -%}
+    {%- do return(not run_query(decoded_query).rows) -%}
 {%- endmacro %}

@@ -62,11 +62,11 @@ def decode(project, broker, call_macro, registry):
     """Decodes topics as a run does, by default with the registry. Each value gives its JSON or its fault."""
     project.start_spark()
 
-    def decoded(topics, **value):
+    def decoded(topics, arrivals=None, **value):
         given = broker.landing(subscribe=topics) | {"value": {"registry": {"url": registry}} | value}
         with call_macro.connected():
             landing = call_macro("landing_setting", value=given)
-            ranges = call_macro("new_kafka_ranges", arrivals=None, landing=landing)
+            ranges = call_macro("new_kafka_ranges", arrivals=arrivals, landing=landing)
             values = call_macro("decoded_kafka_values", landing=landing, ranges=ranges)
         rows = SparkSession.active().sql(f"select text, fault from {values} order by topic, offset").collect()
         return [json.loads(row.text, parse_float=Decimal) if row.text else row.fault for row in rows]
@@ -332,6 +332,29 @@ def test_a_topic_of_mostly_undecodable_values_stops_the_run(decode, broker, regi
     assert str(raised.value).count("of the topic") == 1
     for accepting in ({"accept_undecodable": True}, {"schemas": {99: None}}):
         assert sum(isinstance(one, str) for one in decode("most", **accepting)) == 20
+
+
+def test_a_slow_topic_stops_after_twenty_failures_in_a_row(decode, broker, project):
+    value, unknown = '{{"value_base64":"AA=="}}', "the value has the schema id 99, whose"
+    failed, accepted = ("unreadable", value, "cannot be decoded"), ("unreadable", value, unknown)
+    sound, tombstone = ("record", value, ""), ("record", "{{}}", "")
+    # Each earlier run has read one value.
+    runs = {
+        "slow": [sound, *[failed] * 19, tombstone],
+        "slow-mended": [*[failed] * 19, sound, failed],
+        "slow-accepted": [*[failed] * 18, accepted],
+    }
+    rows = []
+    for topic, stored in runs.items():
+        fill(broker, topic, b"plain")
+        rows += [(f"{topic}-0", run << 24, *row) for run, row in enumerate([("file", "", ""), *stored])]
+    project.query(
+        "create or replace temporary view slow_arrivals as select *, 0 as place, now() as file_modified_at"
+        f" from values {', '.join(map(str, rows))} as rows_ (file_path, intake, kind, raw_record, fault)"
+    )
+    with pytest.raises(CompilationError, match="topic slow, after at least 19 failures in a row") as raised:
+        decode(",".join(runs), "slow_arrivals", schemas={99: None})
+    assert str(raised.value).count("of the topic") == 1
 
 
 def test_references_become_part_of_the_schema():
