@@ -28,6 +28,9 @@
         {%- do _prepare_lake_for_writes(unnumbered, last) if writes -%}
         {%- do run_cache().pop('results') if awaits_subscriptions() -%}
         {%- do run_cache().update(is_starting=false) -%}
+
+        {#- No end hook cleans up after these commands. -#}
+        {%- do restore_loggers() if flags.WHICH in ['compile', 'generate', 'run-operation'] -%}
     {%- endif -%}
 {%- endmacro %}
 
@@ -88,6 +91,7 @@
         {%- do restore_spark_conf() -%}
         {%- for failed in run_cache().get('steps', {}) | list -%}{%- do drop_steps(failed) -%}{%- endfor -%}
         {%- do drop_landing_tables() -%}
+        {%- do restore_loggers() -%}
     {%- endif -%}
 {%- endmacro %}
 

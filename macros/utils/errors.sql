@@ -4,7 +4,10 @@
         stack under a compilation error, so the sparksession adapter raises an error without it.
     -#}
     {%- set message = setting ~ ' ' ~ problem ~ (' ' if problem.endswith('?') else '. ') ~ 'Fix: ' ~ remedy ~ '.' -%}
-    {%- do restore_spark_conf() if execute and resequencer.run_cache().pop('is_starting', false) -%}
+    {%- if execute and resequencer.run_cache().pop('is_starting', false) -%}
+        {%- do restore_spark_conf() -%}
+        {%- do restore_loggers() -%}
+    {%- endif -%}
     {%- if target.type == 'sparksession' -%}
         {%- do adapter.stop_for_configuration(message) -%}
     {%- endif -%}
