@@ -154,14 +154,14 @@
         )) -%}
     {%- endfor -%}
 
-    {%- do setting_error(
+    {%- do return(setting_error(
         'resequencer__landing',
         'has changed its columns, so the new rows cannot be told from the old ones.'
         ' Earlier: ' ~ earlier_types.items() | map('join', ' ') | join(', ')
         ~ '. Now: ' ~ types.items() | map('join', ' ') | join(', ') ~ problems | join,
         'run once with the option compareBy. It selects the earlier columns that identify a message, under their'
         ' current names, as in compareBy: "id, old_name as new_name". See ' ~ manual_page('delta')
-    ) -%}
+    )) -%}
 {%- endmacro %}
 
 {% macro _compared_values(columns) -%}
