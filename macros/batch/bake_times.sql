@@ -16,18 +16,23 @@
 {%- endmacro %}
 
 {% macro _advice_by_group(advice) -%}
-    {#- The longest advice for any ruleset of each order group: {name: {advised_us, has_too_few_outages}}. -#}
+    {#-
+        The longest advice for any ruleset of each order group: {name: {advised_us, has_too_few_outages}}. A ruleset
+        with too few outages contributes the advice for its calm history.
+    -#}
     {%- set rulesets = settings().rulesets -%}
     {%- set group_of = dict(zip(rulesets | map(attribute='name'), rulesets | map(attribute='order_group'))) -%}
 
-    {#- Whole rows are read, because advice that was stored before 0.5.0 has no has_too_few_outages. -#}
+    {#- Whole rows are read, because advice of earlier versions lacks the columns about outages. -#}
     {%- set groups = {} -%}
     {%- for row in run_query('select to_json(struct(*)) from ' ~ advice).rows -%}
         {%- set ruleset = fromjson(row[0]) -%}
         {%- set group = groups.setdefault(group_of.get(ruleset.ruleset), {}) -%}
-        {%- if ruleset.get('advised_ms') is not none -%}
-            {%- do group.update({'advised_us': [group.get('advised_us', 0), ruleset.advised_ms * 1000] | max}) -%}
-        {%- elif ruleset.get('has_too_few_outages') -%}
+        {%- set advised_ms = ruleset.get('calm_advised_ms') or ruleset.get('advised_ms') -%}
+        {%- if advised_ms is not none -%}
+            {%- do group.update({'advised_us': [group.get('advised_us', 0), advised_ms * 1000] | max}) -%}
+        {%- endif -%}
+        {%- if ruleset.get('has_too_few_outages') -%}
             {%- do group.update({'has_too_few_outages': true}) -%}
         {%- endif -%}
     {%- endfor -%}
@@ -44,7 +49,7 @@
           auto                 the bounds and the initial value
           before               the order group as the last batch recorded it; none in the first batch
           advised_us           the advice; none if there is too little data
-          has_too_few_outages  whether a ruleset of the group has too few outages; the others may then only raise it
+          has_too_few_outages  whether a ruleset of the group has too few outages; the advice may then only raise it
     -#}
     {%- set before = before or {} -%}
     {%- set current = [[before.get('bake_us') or auto.initial_us, auto.from_us] | max, auto.to_us] | min -%}

@@ -54,3 +54,7 @@ models:
         description: Outages in the history behind the current advice. Null with fewer than 8 slices, and for advice by cost.
       - name: has_too_few_outages
         description: Whether there is no current advice because it would rest on one or two outages.
+      - name: calm_advised_ms
+        description: >
+          The current advice for the history without its outages, in milliseconds. It can raise an automatic bake time, but not lower it.
+          Null unless has_too_few_outages is true, and null with too little data.

@@ -43,7 +43,8 @@ final as (
         rulesets.order_group,
         coalesce(lateness.landed_late_count, 0) as landed_late_count,
         advice.outage_count,
-        coalesce(advice.has_too_few_outages, false) as has_too_few_outages
+        coalesce(advice.has_too_few_outages, false) as has_too_few_outages,
+        advice.calm_advised_ms
     from rulesets
     left join advice on rulesets.ruleset = advice.ruleset
     left join lateness on rulesets.ruleset = lateness.ruleset

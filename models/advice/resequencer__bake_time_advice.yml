@@ -84,3 +84,8 @@ models:
       - name: has_too_few_outages
         data_type: boolean
         description: Whether there is no current advice because it would rest on one or two outages.
+      - name: calm_advised_ms
+        data_type: bigint
+        description: >
+          The current advice for the history without its outages, in milliseconds. It can raise an automatic bake time, but not lower it.
+          Null unless has_too_few_outages is true, and null with too little data.

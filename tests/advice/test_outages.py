@@ -11,18 +11,18 @@ from resequencer.advice.bake_time import Settings, advise
 from resequencer.advice.calibration import history_of
 from resequencer.advice.history import LatenessHistory
 from resequencer.advice.outages import find_outages
-from resequencer.advice.tables import bake_time_tables
+from resequencer.advice.tables import Asked, bake_time_tables
 from resequencer.report.advice import Act, advised
 
 MINUTE_MS = 60_000
 
 
-def lateness(bad_slices, size=900):
-    """100 slices of 1,000 messages that are late by about a second. Each bad one has `size` more, late by up to 10 minutes."""
+def lateness(bad_slices, size=900, length_ms=10 * MINUTE_MS):
+    """100 slices of 1,000 messages that are late by about a second. Each bad one has `size` more, late by up to `length_ms`."""
     usual = np.random.default_rng(0).exponential(1_000, 100_000)
     parts = [pd.DataFrame({"slice_start": np.arange(len(usual)) % 100, "lateness_ms": usual})]
     parts += [
-        pd.DataFrame({"slice_start": bad, "lateness_ms": np.linspace(0, 10 * MINUTE_MS, size)})
+        pd.DataFrame({"slice_start": bad, "lateness_ms": np.linspace(0, length_ms, size)})
         for bad in bad_slices
     ]
     return pd.concat(parts).assign(ruleset="orders", message_count=1)
@@ -90,6 +90,56 @@ def test_the_advice_follows_a_lasting_change_despite_small_outages(before, since
 def test_small_outages_are_no_evidence_about_a_huge_one():
     rows = pd.concat([lateness([10], size=9_000), lateness([50, 70], size=100)])
     assert advice_for(rows).has_too_few_outages
+
+
+def outage(bad_slice, size, length_ms):
+    return lateness([bad_slice], size, length_ms).tail(size)
+
+
+@pytest.mark.parametrize("blip_size", [900, 6_000])
+@pytest.mark.parametrize("has_stragglers", [False, True])
+def test_blips_are_no_evidence_about_a_long_outage(blip_size, has_stragglers):
+    blips = lateness([30, 50, 70] if blip_size > 900 else [50, 70], blip_size, 15_000)
+    stragglers = [outage(bad, 2, 10 * MINUTE_MS) for bad in (50, 70) if has_stragglers]
+    rows = pd.concat([blips, outage(10, 300, 10 * MINUTE_MS), *stragglers])
+    advice = advice_for(rows, target_late_rate=0.001)
+    assert (advice.outage_count, advice.advised_ms, advice.has_too_few_outages) == (1, None, True)
+
+
+def test_a_few_very_late_messages_do_not_turn_outages_into_blips():
+    rows = pd.concat([lateness([10, 50, 70]), outage(30, 20, 600 * MINUTE_MS)])
+    assert advice_for(rows).outage_count == 3
+
+
+def table_for(rows, target_late_rate=0.001):
+    curve = pd.DataFrame(columns=["ruleset", "bake_time_ms", "mean_wait_ms", "max_buffered"])
+    return bake_time_tables(rows, curve, {"orders": Asked(Settings(target_late_rate))})[0]
+
+
+@pytest.mark.parametrize("rise_from", [40, 54, 60])
+def test_the_calm_advice_follows_a_lasting_rise_after_one_outage(rise_from):
+    rows = lateness([]).query("slice_start < 60").copy()
+    rows["lateness_ms"] *= np.where(rows["slice_start"] < rise_from, 1, 10)
+    calm = table_for(rows).iloc[0]
+    disturbed = table_for(pd.concat([rows, outage(10, 900, 10 * MINUTE_MS)])).iloc[0]
+    assert disturbed["has_too_few_outages"]
+    assert pd.isna(disturbed["advised_ms"])
+    assert disturbed["calm_advised_ms"] == pytest.approx(calm["advised_ms"], rel=0.05)
+    assert pd.isna(calm["calm_advised_ms"])
+
+
+def test_the_calm_advice_fits_a_tail_without_the_outage():
+    advice = table_for(lateness([3]).query("slice_start < 12"), 0.0001).iloc[0]
+    assert 8_000 < advice["calm_advised_ms"] < 15_000
+
+
+def test_the_report_shows_the_calm_advice_if_it_was_stored():
+    tables = sample_tables()
+    advice = table_for(lateness([3]).query("slice_start < 12")).assign(landed_late_count=0)
+    (new,) = advised(replace(tables, advice=advice), origin())
+    (old,) = advised(replace(tables, advice=advice.drop(columns="calm_advised_ms")), origin())
+    assert "Without the outages, the advice would be" in new.promise
+    assert "Without the outages" not in old.promise
 
 
 def test_a_slice_that_has_just_begun_does_not_end_a_lasting_change():

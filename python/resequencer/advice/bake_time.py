@@ -179,9 +179,7 @@ def advise(history: LatenessHistory, forget_factor: float, settings: Settings, a
         alpha: share of slices that the interval of the late rate may miss; 0 makes it 0 to 1.
     """
     history = history.latest(settings.most_slices)
-    nothing = Advice(
-        "too_little_data", None, None, None, None, None, None, history.message_count, forget_factor
-    )
+    nothing = _no_advice(history, forget_factor)
     if history.slice_count < FEWEST_SLICES:
         return nothing
     estimates = Estimates(history, forget_factor, settings)
@@ -189,6 +187,30 @@ def advise(history: LatenessHistory, forget_factor: float, settings: Settings, a
     if outages is not None:
         return _with_outages(estimates, outages, replace(nothing, outage_count=outages.count), alpha)
     return _without_outages(estimates, replace(nothing, outage_count=0), alpha)
+
+
+def advise_calm_ms(history: LatenessHistory, settings: Settings) -> int | None:
+    """Advise a bake time for the history without its outages. None with too little data, or without outages.
+
+    It does not meet the target during outages, so it is only a reason to raise a bake time.
+    """
+    history = history.latest(settings.most_slices)
+    if history.slice_count < FEWEST_SLICES:
+        return None
+    outages = find_outages(history, settings.target_late_rate)
+    if outages is None:
+        return None
+    # A tail is fitted to a histogram: late counts must not rise with the bake time, and emptied bins must go.
+    late = np.minimum.accumulate(outages.calm.late, axis=1)
+    calm = replace(history, late=late).before(history.slice_count)
+    # The whole history's forget factor is scored at a bake time that outages set, which hides a trend.
+    estimates = Estimates(calm, best_factor(forget_scores(calm, settings), settings), settings)
+    nothing = _no_advice(calm, estimates.forget_factor)
+    return _without_outages(estimates, nothing, 1 - settings.interval).advised_ms
+
+
+def _no_advice(history: LatenessHistory, forget_factor: float) -> Advice:
+    return Advice("too_little_data", None, None, None, None, None, None, history.message_count, forget_factor)
 
 
 def _without_outages(estimates: Estimates, nothing: Advice, alpha: float) -> Advice:

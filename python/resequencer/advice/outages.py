@@ -43,12 +43,8 @@ class Outages:
     """Messages that each outage (row) made late at each bake time (column)."""
     calm: LatenessHistory
     """The history in which those messages are in time."""
-
-    @property
-    def count(self) -> int:
-        """The outages that are large enough to be evidence about the worst one."""
-        sizes = self.late[:, 0]
-        return int((sizes >= NEGLIGIBLE * sizes.max()).sum())
+    count: int
+    """The outages that are large and long enough to be evidence about the worst one. At least 1."""
 
     def added_to(self, calm: LateRate) -> LateRate:
         """Add the outages to the calm rates. Old ones weigh fully: a quiet week makes none less likely."""
@@ -90,7 +86,20 @@ def find_outages(history: LatenessHistory, target_late_rate: float) -> Outages |
     calm = history.late.copy()
     for run in runs:
         calm[run] -= excess[run]
-    return Outages(np.array([excess[run].sum(axis=0) for run in runs]), replace(history, late=calm))
+    late = np.array([excess[run].sum(axis=0) for run in runs])
+    return Outages(late, replace(history, late=calm), _count(late, history, target_late_rate))
+
+
+def _count(late: Integers, history: LatenessHistory, target_late_rate: float) -> int:
+    """Count the outages (rows of `late`) that are negligible neither in size nor in length."""
+    sizes = late[:, 0]
+    is_large = sizes >= NEGLIGIBLE * sizes.max()
+    # The length is the median lateness, so that one straggler does not make a blip long.
+    lengths_ms = history.bake_times_ms[(2 * late >= sizes[:, None]).sum(axis=1) - 1]
+    # A long outage can break the target, even if blips delayed far more messages.
+    matters = is_large | (sizes >= NEGLIGIBLE * target_late_rate * history.message_count)
+    is_long = lengths_ms >= NEGLIGIBLE * lengths_ms[matters].max()
+    return max(int((is_large & is_long).sum()), 1)
 
 
 def _usual(late: Integers, messages: Integers) -> Floats:

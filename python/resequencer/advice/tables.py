@@ -9,7 +9,7 @@ import pandas as pd
 
 from resequencer.advice.backtest import COLUMNS as SLICE_COLUMNS
 from resequencer.advice.backtest import backtest
-from resequencer.advice.bake_time import Advice, Settings, best_factor, forget_scores
+from resequencer.advice.bake_time import Advice, Settings, advise_calm_ms, best_factor, forget_scores
 from resequencer.advice.cost import advise_by_cost
 from resequencer.advice.drift import has_drifted
 from resequencer.advice.history import LatenessHistory
@@ -32,6 +32,7 @@ ADVICE_COLUMNS = {
     "slice_ms": "Int64",
     "outage_count": "Int64",
     "has_too_few_outages": "boolean",
+    "calm_advised_ms": "Int64",
 }
 """Columns of resequencer__bake_time_advice, with their types in pandas."""
 
@@ -84,6 +85,7 @@ def bake_time_tables(
             tested.append(slices.assign(ruleset=ruleset))
         else:
             target, advice = None, _cheapest(history, at, wanted.late_cost, wanted.wait_cost)
+        calm_ms = advise_calm_ms(history, wanted.settings) if advice.has_too_few_outages else None
         where = float("nan") if advice.advised_ms is None else float(advice.advised_ms)
         wait_ms, buffered = (
             float(interpolated(at, name, where)) for name in ("mean_wait_ms", "max_buffered")
@@ -106,6 +108,7 @@ def bake_time_tables(
                 "slice_ms": of_ruleset["slice_us"].iloc[0] // 1000 if "slice_us" in of_ruleset else None,
                 "outage_count": advice.outage_count,
                 "has_too_few_outages": advice.has_too_few_outages,
+                "calm_advised_ms": calm_ms,
             }
         )
     backtests = pd.concat(tested, ignore_index=True)[list(BACKTEST_COLUMNS)].astype(BACKTEST_COLUMNS)

@@ -175,6 +175,7 @@ def _advised(
                 f"Too few outages ({int(row['outage_count'])} so far, {FEWEST_OUTAGES} needed) for the goal: "
                 f"{wanted}.",
                 *_at_current(curve, now_ms),
+                *_for_calm(row.get("calm_advised_ms"), is_auto),
                 _until_advised(longest_ms, is_auto),
             ]
             why = " ".join(said)
@@ -225,12 +226,20 @@ def _at_current(curve: pd.DataFrame, now_ms: float | None) -> list[str]:
     ]
 
 
+def _for_calm(calm_ms: float | None, is_auto: bool) -> list[str]:
+    """Sentences on the advice for the history without its outages, and on what `auto` does with it."""
+    if calm_ms is None or pd.isna(calm_ms):
+        return ["The automatic bake time does not fall."] if is_auto else []
+    said = [f"Without the outages, the advice would be {duration(calm_ms)}."]
+    if is_auto:
+        said.append("That can raise the automatic bake time, but not lower it.")
+    return said
+
+
 def _until_advised(longest_ms: float, is_auto: bool) -> str:
     """Say what to set while there are too few outages."""
-    said = "Set bake_time"
-    if is_auto:
-        said = "The automatic bake time keeps its value. Set bake_time_min"
-    said += " to the longest outage that you want to wait for."
+    setting = "bake_time_min" if is_auto else "bake_time"
+    said = f"Set {setting} to the longest outage that you want to wait for."
     if np.isnan(longest_ms):
         return said
     # The histogram has the start of each bin.

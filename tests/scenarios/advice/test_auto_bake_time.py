@@ -87,8 +87,9 @@ def clock(second: float) -> str:
     return (DAY_BEGINS + timedelta(seconds=second)).isoformat()
 
 
-# The first bake time of each ruleset, in seconds. One is above the advice, and one is below it. The third has an outage.
-INITIAL = {"patient": 1_800, "hasty": 10, "cut": 3_000}
+# The first bake time of each ruleset, in seconds. One is above the advice, and one is below it. The last two have
+# an outage, and are above and below the advice for their calm history.
+INITIAL = {"patient": 1_800, "hasty": 10, "cut": 3_000, "down": 10}
 
 
 def messages(number: int, second: float) -> list[dict[str, Any]]:
@@ -128,24 +129,29 @@ def test_what_is_advised_by_a_run_holds_for_the_next(project: Project) -> None:
         records += messages(number, second)
     # This ruleset has advice, and shares its bake time with the one that has too few outages.
     beside = {"name": "beside", "match": {"properties": [{"rule": "beside"}]}, "order_group": "cut"}
-    project.variables["rulesets"][-1]["order_group"] = "cut"
-    project.variables["rulesets"].append(project.variables["rulesets"][-1] | beside)
+    project.variables["rulesets"][2]["order_group"] = "cut"
+    project.variables["rulesets"].append(project.variables["rulesets"][2] | beside)
     for record in [record for record in records if record["properties"]["rule"] == "cut"]:
         records.append(record | {"sequence_id": "t", "properties": {"rule": "beside"}})
-        if record["sequence_number"] in range(2_000, 2_100, 2):
+    for record in records:
+        has_outage = record["properties"]["rule"] in ("cut", "down")
+        if has_outage and record["sequence_number"] in range(2_000, 2_100, 2):
             record["arrived_at"] = clock(42_100)
     project.land("day.json", records)
     project.run(advice=True, as_of=clock(90_000))
     advised = dict(project.query("select ruleset, advised_ms from {s}.resequencer__bake_time_advice"))
     assert all(100_000 < advised[name] < 900_000 for name in ("patient", "hasty", "beside"))
     too_few = "select ruleset, advised_ms, outage_count from {s}.resequencer__bake_time_advice where has_too_few_outages"
-    assert project.query(too_few) == [("cut", None, 1)]
+    assert sorted(project.query(too_few)) == [("cut", None, 1), ("down", None, 1)]
+    calm = dict(project.query("select ruleset, calm_advised_ms from {s}.resequencer__bake_time_advice"))
+    assert calm["cut"] == calm["down"] == pytest.approx(advised["hasty"], rel=0.25)
+    advised["down"] = calm["down"]
     advised = {name: advised[name] or 1_000 * first for name, first in INITIAL.items()}
     count_late = (
         "select ruleset, count(*) from {s}.resequencer__bypass where reason = 'late' group by ruleset"
     )
     late = dict(project.query(count_late))
-    assert late.keys() == {"hasty"}
+    assert late.keys() == {"hasty", "down"}
     # This run has no advice, so that of the previous run holds.
     project.land("more.json", [*messages(4001, 90_010), *messages(4003, 90_020)])
     project.run_again(as_of=clock(90_030))
