@@ -44,7 +44,9 @@ def _parser() -> argparse.ArgumentParser:
     add("--only", nargs="+", choices=[*ROWS, *GROUPS], default=ROWS, metavar="ROW", help="%(choices)s")
     add("--arrivals", type=int, help="arrivals to generate; default: depends on the row")
     add("--rounds", type=int, default=3, help="measured rounds, which follow a warm-up in most rows")
-    add("--baseline", type=Path, default=ROOT, help="another checkout, for the rows first-… and wait-…")
+    add(
+        "--baseline", type=Path, default=ROOT, help="another checkout, for state-relation, first-… and wait-…"
+    )
     add("--soak-runs", type=int, default=500, help="runs of row soak; its first hour deletes no data file")
     add("--results", type=Path, default=ROOT / "bench" / "results", help="folder for the results")
     return parser
@@ -58,7 +60,7 @@ def _measure(
         "macro": lambda: macro.against_peers(lake, count, rounds),
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: [macro.whole_process(lake.home, rounds)],
-        "state-relation": lambda: [state.of_relation(lake, count, rounds)],
+        "state-relation": lambda: state.of_relation(lake, count, rounds, baseline),
         "state": lambda: [state.of_ruleset(lake, count, rounds)],
         "debezium": lambda: change_log.mirror(lake, count, rounds),
         "first-build": lambda: [package.first_build(lake.home, rounds, baseline)],

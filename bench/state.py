@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import count
+from pathlib import Path
 
 from bench.lake import ROOT, Lake, seconds
 from bench.macro import model_seconds, user_project
@@ -49,20 +50,33 @@ def of_ruleset(lake: Lake, keys: int, rounds: int) -> Measure:
     )
 
 
-def of_relation(lake: Lake, keys: int, rounds: int) -> Measure:
-    """state-relation: the model must find the new rows of a table. The merge is told which they are."""
+def of_relation(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[Measure]:
+    """state-relation: the model must find the new rows of a table. The merge is told which they are.
+
+    With a baseline, row state-baseline compares the model with that checkout's, which has its own input.
+    """
     project = user_project(lake.home / "of_relation", _CONFIG + _OF_RELATION)
+    other = user_project(
+        lake.home / "other", _CONFIG + _OF_RELATION.replace("events", "other"), has_package=False
+    )
+    (other / "dbt_packages/resequencer").symlink_to(baseline / "standalone")
+    other_times = []
 
     def model(batch: int) -> float:
+        if baseline != ROOT:
+            _land(lake, "default.other", keys, batch)
+            other_times.append(model_seconds(lake, other))
         _land(lake, "default.events", keys, batch)
         return model_seconds(lake, project)
 
     pairs = _against_merge(
         lake, model, "macro.of_relation", "default.events where sequence_number", "sequence_id, body", rounds
     )
-    return Measure(
-        "state-relation", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", pairs, target=2
-    )
+    what = f"{CHANGES:,} changes into {keys:,} keys"
+    yield Measure("state-relation", what, "a hand-written merge", pairs, target=2)
+    if other_times:
+        pairs = [(own, other) for (own, _), other in zip(pairs, other_times[-rounds:], strict=True)]
+        yield Measure("state-baseline", what, "the baseline", pairs, target=1)
 
 
 def _land(lake: Lake, table: str, keys: int, batch: int) -> None:

@@ -3,6 +3,7 @@
 import json
 import random
 from base64 import b64encode
+from itertools import permutations
 
 import pytest
 from tests.support.change_events import CAPTURED, assert_same_table, captured, debezium, event
@@ -184,3 +185,24 @@ def test_other_settings_of_the_connector_are_refused_or_leave_no_trace(user):
 def test_an_unknown_type_is_refused(user):
     user.models(wrong=call("latest_state", debezium("'events'", "notes", "id", NOTES | {"at": "point"})))
     assert "columns.at is 'point', but" in user.refusal("compile")
+
+
+@pytest.mark.long(part="databases")
+def test_replays_and_snapshots_give_the_same_row_in_every_order_of_loads(user):
+    histories = [
+        [("c", 10, 1, "old"), ("r", 20, 2, "new"), ("c", 10, 3, "old")],
+        [("r", 20, 1, "new"), ("u", 10, 2, PLACEHOLDER), ("u", 11, 3, PLACEHOLDER)],
+        [("u", 11, 1, "old"), ("r", 20, 2, "new"), ("c", 10, 3, "older")],
+        [("d", binlog(1, 4, 0), 1, ""), ("c", binlog(1, 4, 1), 2, "new"), ("d", binlog(1, 4, 0), 3, "")],
+    ]
+    orders = [order for one in histories for order in permutations(one)]
+    for load in range(3):
+        rows = [
+            (event(*order[load][:3], id=id_, value=order[load][3]), load) for id_, order in enumerate(orders)
+        ]
+        events = debezium(user.replace("events", "value string, load int", rows), "notes", "id", NOTES)
+        user.models(notes=merged_by("id") + call("latest_state", events, loaded_at="load"))
+        user.dbt("run")
+    assert user.rows("select id, value from {s}.notes order by id") == [
+        (id_, "new") for id_ in range(len(orders))
+    ]

@@ -24,6 +24,24 @@ def test_a_glob_survives_fabrics_removal_of_comments(call_macro):
     assert re.sub(r"/\*.*?\*/", "", literal).replace("\\*", "*") == "'/in/*/*/a.json'"
 
 
+def test_the_merge_config_is_judged_by_what_the_adapter_does(call_macro):
+    def check(adapter, **config):
+        context = {
+            "target": {"type": adapter},
+            "config": {"materialized": "incremental", "unique_key": "id"} | config,
+            "this": {"identifier": "orders"},
+            "execute": True,
+        }
+        call_macro("check_merge_config", context=context, key=["id"], written=["note"])
+
+    check("databricks", skip_matched_step="false")
+    check("spark", incremental_strategy="merge", not_matched_by_source_action="delete")
+    with pytest.raises(Exception, match="does not merge by id"):
+        check("spark")
+    with pytest.raises(Exception, match="The config not_matched_by_source_action"):
+        check("databricks", not_matched_by_source_action="delete")
+
+
 @pytest.mark.integration
 def test_the_commands_ask_dbt_for_names_only_if_the_project_renames(tmp_path, monkeypatch):
     package = tmp_path / "dbt_packages/resequencer"

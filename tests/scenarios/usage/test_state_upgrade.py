@@ -89,5 +89,10 @@ def test_models_of_the_first_format_continue(lake, tmp_path, runs):
     for macro in KEYS:
         assert_agrees(project, f"same_{macro}", sequences, ["a"])
         assert_agrees(project, f"wider_{macro}", sequences, ["a", "b"])
+    earlier = "filter(_versions, one -> not one.is_deleted and one.own.a is not null)"
+    changed = "batch_id = (select max(batch_id) from {s}.same_latest_state)"
+    assert not project.query(
+        f"select 1 from {{s}}.same_latest_state where is_deleted and {changed} and size({earlier}) > 0"
+    )
     del sequences["table"]
     assert_agrees(project, "tracked_history", sequences, ["a", "b"], truncates=[TRUNCATE], track=["a"])
