@@ -61,7 +61,9 @@
 
     {%- set lost, gained = earlier_types | reject('in', paired) | list, types | reject('in', paired) | list -%}
     {%- set matches = _matching_rows(current, earlier, pairs) -%}
-    {%- if not matches.count or not (matches.are_ambiguous or (lost and gained)) -%}
+    {%- if _cast_separates_rows(current, earlier, pairs, matches.count) -%}
+        {%- do return(_comparison_by_option(current, earlier, earlier_types, types)) -%}
+    {%- elif not matches.count or not (matches.are_ambiguous or (lost and gained)) -%}
         {%- do return((earlier, pairs)) -%}
     {%- endif -%}
 
@@ -75,7 +77,7 @@
             {%- do return((earlier, pairs)) -%}
         {%- endif -%}
     {%- endif -%}
-    {%- do return(_comparison_by_option(earlier, earlier_types, types)) -%}
+    {%- do return(_comparison_by_option(current, earlier, earlier_types, types)) -%}
 {%- endmacro %}
 
 {% macro _converted_column(name, earlier_type, type) -%}
@@ -103,6 +105,15 @@
         ) as current_values using (value_hash)
     {%- endset -%}
     {%- do return(query_error(query) is none and run_query(query).rows[0][0]) -%}
+{%- endmacro %}
+
+{% macro _cast_separates_rows(current, earlier, pairs, count) -%}
+    {#- Whether rows that the other columns identify differ in a cast one. A new unit does that, and may still leave a 0 unchanged. -#}
+    {%- set unchanged = {} -%}
+    {%- for column, value in pairs.items() if column == value -%}{%- do unchanged.update({column: value}) -%}{%- endfor -%}
+    {%- if unchanged == pairs -%}{%- do return(false) -%}{%- endif -%}
+    {%- set matches = _matching_rows(current, earlier, unchanged) -%}
+    {%- do return(matches.count > count and not matches.are_ambiguous) -%}
 {%- endmacro %}
 
 {% macro _matching_rows(current, earlier, pairs) -%}
@@ -133,7 +144,7 @@
     {%- do return({'count': count, 'are_ambiguous': ambiguous > 0}) -%}
 {%- endmacro %}
 
-{% macro _comparison_by_option(earlier, earlier_types, types) -%}
+{% macro _comparison_by_option(current, earlier, earlier_types, types) -%}
     {#- The _comparison by the first select list in the option compareBy that fits both sides. Without one, the run stops. -#}
     {%- set problems = [] -%}
     {%- for columns in lowercase_options(settings().landing).get('compareby', '').split(';') | map('trim') | select -%}
@@ -144,12 +155,21 @@
             {%- do pairs.update({quoted_name(name): _converted_column(name, type, types[name])}) -%}
         {%- endfor -%}
 
-        {%- if pairs and pairs | length == selected | length -%}
-            {%- do log('resequencer: The columns have changed, so rows are compared by ' ~ columns ~ '.', info=true) -%}
+        {%- set unread = [] -%}
+        {%- for column, value in pairs.items() if column != value -%}
+            {%- set query = 'select 1 from ' ~ rows_ ~ ' where ' ~ column ~ ' is not null and ' ~ value ~ ' is null limit 1' -%}
+            {%- if query_error(query) or run_query(query).rows -%}{%- do unread.append(column) -%}{%- endif -%}
+        {%- endfor -%}
+
+        {%- if pairs and pairs | length == selected | length and not unread -%}
+            {%- set count = _matching_rows(current, rows_, pairs).count -%}
+            {%- set said = 'resequencer: The columns have changed, so rows are compared by ' ~ columns ~ '. ' ~ count ~ ' rows match earlier ones.' -%}
+            {%- if count -%}{%- do log(said, info=true) -%}{%- else -%}{%- do exceptions.warn(said) -%}{%- endif -%}
             {%- do return((rows_, pairs)) -%}
         {%- endif -%}
         {%- do problems.append('. compareBy does not fit: ' ~ (
             without_plan(problem.split('== SQL')[0]) | trim('. ') if problem
+            else 'a cast cannot read the earlier values of ' ~ unread[0] ~ ', so convert them in the list' if unread
             else 'there is no current column ' ~ selected | reject('in', types) | first
         )) -%}
     {%- endfor -%}

@@ -111,7 +111,9 @@ def test_each_new_row_is_read_once_or_the_run_names_the_way_on(new_rows, call_ma
     queries = select(earlier, before), select(current, after)
     found = new_rows(source, *queries)
     if found is None:
-        is_cast_unproven = "retyped" in changes and all(None in row for row in kept)
+        is_cast_unproven = "retyped" in changes and (
+            len(kept) < len(earlier) or all(None in row for row in kept)
+        )
         assert "renamed" in changes or {"added", "dropped"} <= set(changes) or is_cast_unproven, queries
         found = new_rows(source, *queries, compareBy=", ".join(f"{n} as {after[n][0]}" for n in FORMS))
     new = select((Counter(current) - Counter(earlier)).elements(), after)
@@ -128,6 +130,13 @@ def test_a_rolling_window_with_a_new_type_or_name(new_rows):
     assert new_rows("table", earlier, numbers(2, 3, "id as n")) == ['{"k":"a","n":3}']
     assert new_rows("table", earlier, renamed, compareBy="k, n; wrong; n as as as") is None
     assert new_rows("table", earlier, renamed, compareBy="k, n; k, n as m") == ['{"k":"a","m":3}']
+
+
+def test_a_new_unit_or_format_doubles_no_row(new_rows):
+    cents, euros = numbers(0, 2, "id, id * 100 as amount"), numbers(0, 3, "id, double(id) as amount")
+    assert new_rows("table", cents, euros) is None
+    as_text = numbers(0, 2, "id, id || ' EUR' as amount")
+    assert new_rows("table", as_text, euros, compareBy="id, amount") is None
 
 
 def test_a_cast_in_a_view_whose_lake_has_no_types(new_rows):
