@@ -15,7 +15,7 @@
     -#}
     {%- if not resequencer.is_building() or resequencer.is_cte(relation) -%}{%- do return(false) -%}{%- endif -%}
     {%- set has_subquery = modules.re.search('(?i)\\bselect\\b', (expressions + ([relation] if relation is string else [])) | join(' ')) -%}
-    {%- set needs_hook = modules.re.search('(?i)\\b(create|declare|register)', model.config.get('pre-hook') ~ ' ' ~ config.get('sql_header')) -%}
+    {%- set needs_hook = modules.re.search('(?i)\\b(create|declare) ', model.config.get('pre-hook') ~ ' ' ~ config.get('sql_header')) -%}
     {%- set may_be_missing = config.get('materialized') == 'ephemeral' and (relation is string or load_relation(relation) is none) -%}
     {%- do return(not (has_subquery or needs_hook or may_be_missing)) -%}
 {%- endmacro %}

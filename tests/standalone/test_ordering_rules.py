@@ -121,6 +121,12 @@ def test_gaps_need_no_time(user):
     ]
 
 
+def test_a_gap_report_of_a_cte_without_valid_rows_stops(user):
+    (query,) = user.compiled(call("missing_numbers", "'invoices'", number="n"))
+    with pytest.raises(Exception, match="give whole numbers in the argument number"):
+        user.rows(f"with invoices (n) as (values ('INV-1'), ('INV-5')) {query}")
+
+
 def test_the_spellings_of_a_collated_key_are_one_sequence(user):
     if user.spark.version < "4":
         pytest.skip("Spark 3.5 has no collations.")

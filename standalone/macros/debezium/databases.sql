@@ -1,6 +1,6 @@
 {% macro debezium_databases() -%}
     {#-
-        One entry per database. The SQL reads the `fields` of an event's source, which are text.
+        One entry per database. The SQL reads the `fields` of an event's source.
           connectors  the values of source.connector. An event that has one of the fields needs none
           log         two numbers that grow in the order of commits. Without them, the argument order_by is needed
           position    two numbers that a replayed copy keeps, if `log` can change
@@ -13,7 +13,7 @@
         'postgresql': {
             'connectors': ['postgresql', 'postgres'],
             'fields': ['lsn', 'sequence'],
-            'log': ["greatest(try_cast(nullif(translate(substring_index(origin.sequence, ',', 1), '[\"', ''), 'null') as bigint), " ~ lsn ~ ')', lsn],
+            'log': ["greatest(try_cast(replace(replace(if(startswith(origin.sequence, '[n'), null, substring_index(origin.sequence, ',', 1)), '['), '\"') as bigint), " ~ lsn ~ ')', lsn],
             'position': ['0L', lsn],
             'types': {
                 'smallint': 'int2|smallserial', 'int': 'int4|serial', 'bigint': 'int8|bigserial|oid|interval', 'float': 'float4', 'double': 'float8',

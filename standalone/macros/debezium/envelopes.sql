@@ -6,10 +6,15 @@
     -#}
     {%- set databases, fields = resequencer.debezium_databases(), ['connector', 'db', 'schema', 'table', 'collection', 'ts_ms'] -%}
     {%- for entry in databases.values() -%}{%- do fields.extend(entry.fields) -%}{%- endfor -%}
-    {%- set source = 'struct<' ~ fields | join(' string, ') ~ ' string>' -%}
+    {#- Numbers are parsed faster than text, but _event_texts may have quoted one that has the name of a column. -#}
+    {%- set typed = {} -%}
+    {%- for name in fields + ['ts_us'] -%}
+        {%- do typed.update({name: name ~ (' bigint' if name in ['ts_ms', 'ts_us', 'lsn', 'pos', 'row'] and name not in events.types else ' string')}) -%}
+    {%- endfor -%}
+    {%- set source = 'struct<' ~ (typed.values() | list)[:-1] | join(',') ~ '>' -%}
     {%- set key = resequencer.text_literals(events.key) -%}
     select
-        xxhash64(_event{{ ', _log' if events.order_by }}) as _event_hash, _load_value, _op, _fields, _table, _log,
+        xxhash64(_payload{{ ', _log' if events.order_by }}) as _event_hash, _load_value, _op, _fields, _table, _log,
         case
             {%- for entry in databases.values() if entry.position and not events.order_by %}
             when _op <> 'r' and {{ entry.position[1] }} is not null then struct({{ entry.position[0] }} as major, {{ entry.position[1] }} as minor)
@@ -29,27 +34,28 @@
             {%- endfor %}
             else coalesce(origin.connector, '{{ events.settings.database }}')
         end as _database,
-        if(_payload = _event, null, get_json_object(_event, if(flat is null, '$.schema.fields[1].fields', '$.schema.fields'))) as _schema,
+        if(flat is null, get_json_object(_wrapper, '$.schema.fields[1].fields'), get_json_object(_wrapper, '$.schema.fields')) as _schema,
         {{ resequencer.placeholder_flags(events) }} as _unchanged,
         not map_contains_key(flat, '__deleted') as _lacks_deletes,
-        {{ resequencer._envelope_fault(events) }} || ' The event: ' || left(_payload, 1000) as _fault
+        {{ resequencer._envelope_fault(events) }} || ' The event: ' || string(left(binary(_payload), 1000)) as _fault
     from ({{ resequencer._event_texts(rows, events, loaded_at) }})
-    lateral view explode(array(if(
+    lateral view inline(array(if(
         contains(_event, '"payload"') and array_remove(json_object_keys(_event), 'schema') = array('payload'),
-        get_json_object(_event, '$.payload'), _event
-    ))) unwrapped as _payload
+        (get_json_object(_event, '$.payload') as _payload, _event as _wrapper), (_event as _payload, null as _wrapper)
+    ))) unwrapped
     lateral view inline(array(from_json(
-        _payload, 'op string, before map<string, string>, after map<string, string>, ts_ms string, ts_us string, ddl string, source {{ source }}'
+        _payload, 'op string, before map<string, string>, after map<string, string>, {{ typed.ts_ms }}, {{ typed.ts_us }}, ddl string, source {{ source }}'
     ))) envelope
     lateral view explode(array(if(source is null, from_json(_payload, 'map<string, string>'), null))) flattened as flat
-    lateral view explode(array(coalesce(source, from_json(
-        regexp_replace(to_json(map_filter(flat, (name, text) -> startswith(name, '__') and name <> '__ts_ms')), '"__(source_)?', '"'), '{{ source }}'
-    )))) of_source as origin
+    lateral view explode(array(coalesce(source, try_cast(from_json(
+        replace(replace(_payload, '"__ts_ms"', '"_"'), '"__source_', '"__'), '__{{ fields | join(' string,__') }} string'
+    ) as {{ source }})))) of_source as origin
     lateral view inline(array(struct(
         if(origin.table is null, '', concat_ws('.', origin.db, origin.schema, origin.table)) as _table,
         {{ resequencer._log_position(events) }} as _log,
-        coalesce(
-            try_cast(if(flat is null, ts_us, flat['__ts_us']) as bigint), try_multiply(try_cast(if(flat is null, ts_ms, flat['__ts_ms']) as bigint), 1000)
+        if(
+            flat is null, coalesce(bigint(ts_us), try_multiply(bigint(ts_ms), 1000)),
+            coalesce(try_cast(flat['__ts_us'] as bigint), try_multiply(try_cast(flat['__ts_ms'] as bigint), 1000))
         ) as _emitted_us
     ))) placed
     lateral view inline(case
@@ -57,9 +63,10 @@
             when flat['__deleted'] = 'true' then 'd'
             when arrays_overlap(map_keys(flat), array('__op', '__deleted', '__table', {{ key }})) then coalesce(flat['__op'], 'u')
         end as op, flat as fields))
-        {#- An update of the key ends the old key. #}
-        when op = 'u' and before is not null and forall(array({{ key }}), name -> before[name] is not null)
-            and exists(array({{ key }}), name -> before[name] <> after[name]) then array(('d' as op, before as fields), (op, after as fields))
+        {#- An update of the key ends the old key. The sum is null if `before` lacks a part of it. #}
+        when op = 'u' and before is not null and 0 < 0
+            {%- for name in events.key %} + int(before[{{ resequencer.text_literal(name) }}] <> after[{{ resequencer.text_literal(name) }}]){% endfor %}
+            then array(('d' as op, before as fields), (op, after as fields))
         else array((op, if(op = 'd', before, after) as fields))
     end) changes as _op, _fields
     {#- Schema changes, logical messages, transaction marks, tombstones and heartbeats change no row. #}
@@ -85,7 +92,10 @@
     select
         if(
             contains(_text, 'Decimal"'), {{ resequencer._with_marked_numbers('_text', numbers) }},
-            {{ resequencer._with_marked_numbers('_text', decimals) }}
+            {#- A search is cheaper than the pattern, and mostly shows that a few decimals are text already. #}
+            if({% for column in decimals if decimals | length < 5 -%}
+                contains(_text, {{ resequencer.text_literal('"' ~ column.name ~ '":"') }}){{ ' and ' if not loop.last }}
+            {%- else %}false{% endfor %}, _text, {{ resequencer._with_marked_numbers('_text', decimals) }})
         ) as _event,
         _load_value{{ ', _order' if order }}
     from (
@@ -115,7 +125,7 @@
     {%- else -%}
         case
             {%- for entry in resequencer.debezium_databases().values() if entry.log %}
-            when {{ entry.log[0] }} is not null and ({{ entry.log[1] }} is not null or coalesce(flat['__op'], op) = 'r')
+            when ({{ entry.log[1] }} is not null or coalesce(flat['__op'], op) = 'r') and {{ entry.log[0] }} is not null
                 then struct({{ entry.log[0] }} as major, {{ entry.log[1] }} as minor)
             {%- endfor %}
         end

@@ -6,7 +6,7 @@
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix
     ) -%}
     {%- do resequencer.refuse_incremental_model('missing_numbers') -%}
-    {%- do resequencer.check_valid_rows(relation, rule, stops=true) -%}
+    {%- set is_checked = resequencer.check_valid_rows(relation, rule, stops=true) and config.get('materialized') == 'table' -%}
 
     select
         {{ 'sequence_key.*,' if rule.sequence }}
@@ -15,5 +15,5 @@
         if(gap.range_end < highest_released, 'skipped', 'open') as {{ prefix }}status
     from ({{ resequencer.rows_with_gaps(relation, rule) }})
     lateral view explode(array(gap_below, gap_to_last)) gaps as gap
-    where gap is not null
+    where gap is not null {{ 'or ' ~ resequencer.error_without_valid_rows(relation, rule) if not is_checked }}
 {%- endmacro %}

@@ -120,12 +120,13 @@
                     {{ resequencer._newest_load() }} as load,
                     max(load_type) over whole as load_type
                 ) as of_key
-            from _both inner join _buckets using (bucket)
+            {#- Spark applies a semi join while it reads the input and the model. #}
+            from _both {{ 'inner' if changes_all != 'false' else 'left semi' }} join _buckets using (bucket)
             where not is_truncate
             window whole as (partition by bucket, row_key)
         )
         where case
-            when not has_changed and not changes_all then false
+            when not has_changed {{ 'and not changes_all' if changes_all != 'false' }} then false
             {%- if stored.has_old_rows %}
             -- The input replaces the rows of release 0.5.0, if it still has the key's oldest change.
             when is_stored and has_oldest then false
