@@ -35,6 +35,8 @@ WRITTEN_OUT = {
     LEDGER: ("macros/rows/types.sql", "ledger"),
     "resequencer__messagebox": ("macros/rows/messagebox_types.sql", "messagebox"),
 }
+# The docs blocks of the columns that many models share.
+COLUMN_BLOCKS = "models/columns.md"
 # Columns with a fixed set of values, which a test must list.
 CHOICES = {"reason", "status", "state", "verdict", "kind", "status_code", "waits_for"}
 # Tests that list those values.
@@ -399,6 +401,19 @@ class Project:
                 ]
         return problems
 
+    def columns_without_their_block(self) -> list[str]:
+        """Return a message for each description that does not start with a docs block of its column."""
+        file = self.root / COLUMN_BLOCKS
+        text = file.read_text(encoding="utf-8") if file.is_file() else ""
+        shared = set(re.findall(r"{% docs resequencer__(\w+) %}", text))
+        return [
+            f"{model}.{name}: start its description with a block of {COLUMN_BLOCKS}"
+            for model, entry in self.said_of_models.items()
+            for column in entry.get("columns") or []
+            if (name := column["name"]) in shared
+            and not re.match(rf"{{{{ doc\('resequencer__{name}(__\w+)?'\)", column.get("description") or "")
+        ]
+
     def faults(self) -> dict[str, list[str]]:
         """Return the messages of each check."""
         return {
@@ -411,6 +426,7 @@ class Project:
             "descriptions and unit tests of steps": self.undocumented_steps(),
             "descriptions of models and columns": [
                 *self.undocumented_columns(),
+                *self.columns_without_their_block(),
                 *shared_column_faults(self.root),
             ],
             "macros neither public nor private": self.unmarked_macros(),

@@ -8,7 +8,7 @@ models:
       meta: {key_tested_by: resequencer__delivery_attempts}
     columns:
       - name: message_id
-        description: Id of the message.
+        description: "{{ doc('resequencer__message_id') }}"
       - name: sent_at
         description: >
           When the consumer began. If no outcome has a start time, the later of the send time and the consumer's previous outcome.

@@ -22,7 +22,7 @@ models:
         data_tests:
           - not_null: {config: *unless_lean}
       - name: order_group
-        description: The order group of the ruleset.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: target_late_rate
         description: Share of messages that may be late, if the advice has a target.
       - name: target_confidence

@@ -8,7 +8,7 @@ models:
       only if resequencer__advice and resequencer__python_models are true.
     columns:
       - name: ruleset
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
         data_tests:
           - not_null: {config: *unless_lean}
           - unique: {config: *unless_lean}

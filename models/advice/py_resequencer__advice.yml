@@ -10,7 +10,7 @@ models:
       enabled: "{{ ((var('resequencer__python_models') ~ var('resequencer__advice')) | lower) == 'truetrue' }}"
     columns:
       - name: ruleset
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
       - name: slice_start_us
         description: Start of the slice in microseconds since 1970. Null for the next slice.
       - name: target_late_rate

@@ -7,7 +7,7 @@ models:
       enabled: "{{ ((var('resequencer__python_models') ~ var('resequencer__advice')) | lower) == 'truetrue' }}"
     columns:
       - name: ruleset
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
       - name: sequence_class
         description: Class of the sequences (resequencer__sequence_class). Empty for sequences without a class, null for all sequences.
       - name: sample_size

@@ -16,7 +16,7 @@ models:
           config: *unless_lean
     columns:
       - name: ruleset
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
       - name: slice_start
         description: When the slice begins.
       - name: lateness_ms

@@ -9,11 +9,11 @@ models:
       enabled: "{{ ((var('resequencer__python_models') ~ var('resequencer__advice')) | lower) == 'truetrue' }}"
     columns:
       - name: order_group
-        description: The order group of the ruleset.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: Sequence.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Epoch of the sequence.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: displacement
         description: Message counts by displacement, which is negative for early messages (RFC 5236, FD).
       - name: buffer_occupancy

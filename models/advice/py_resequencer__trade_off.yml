@@ -9,7 +9,7 @@ models:
       - name: sequence_class
         description: Class of its sequences; null for all of them.
       - name: ruleset
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
       - name: bake_time_ms
         description: Bake time, in milliseconds.
       - name: message_count

@@ -9,7 +9,7 @@ models:
       - name: policy
         description: Name of the policy. as_set means the current settings.
       - name: ruleset
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
       - name: released_count
         description: Messages released.
       - name: late_count

@@ -13,7 +13,7 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
         data_tests:
           - not_null: {config: *unless_lean}
           - unique: {config: *unless_lean}
@@ -68,7 +68,9 @@ models:
         description: Length of a history slice in milliseconds (resequencer__advice_slice). Null if no message has arrived.
       - name: order_group
         data_type: string
-        description: The order group of the ruleset. Use it to join resequencer__reordering and resequencer__reorder_density.
+        description: >-
+          {{ doc('resequencer__order_group') }}
+          Use it to join resequencer__reordering and resequencer__reorder_density.
         data_tests:
           - not_null: {config: *unless_lean}
       - name: landed_late_count

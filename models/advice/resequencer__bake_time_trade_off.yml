@@ -18,7 +18,7 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: sequence_class

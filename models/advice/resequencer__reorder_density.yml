@@ -16,7 +16,7 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The order group, as in all tables about sequences.
+        description: "{{ doc('resequencer__order_group') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: metric
@@ -43,6 +43,6 @@ models:
           - not_null: {config: *unless_lean}
       - name: order_group
         data_type: string
-        description: The order group, for joins. By default it is the name of the ruleset.
+        description: "{{ doc('resequencer__order_group') }} Use it for joins."
         data_tests:
           - not_null: {config: *unless_lean}

@@ -16,17 +16,17 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The order group, as in all tables about sequences.
+        description: "{{ doc('resequencer__order_group') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: sequence_id
         data_type: string
-        description: Sequence.
+        description: "{{ doc('resequencer__sequence_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: epoch
         data_type: bigint
-        description: Epoch of the sequence. It is above 1 only after a reopen, reset or restart.
+        description: "{{ doc('resequencer__epoch') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: message_count
@@ -80,6 +80,6 @@ models:
         description: 1 if all in-order runs are equally long. It grows as their lengths differ (4.6).
       - name: order_group
         data_type: string
-        description: The order group, for joins. By default it is the name of the ruleset.
+        description: "{{ doc('resequencer__order_group') }} Use it for joins."
         data_tests:
           - not_null: {config: *unless_lean}

@@ -23,7 +23,7 @@ models:
           - not_null: {config: *unless_lean}
       - name: ruleset
         data_type: string
-        description: Ruleset that took the messages.
+        description: "{{ doc('resequencer__ruleset__of_analysis') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: released_count

@@ -8,7 +8,7 @@ models:
       - name: disposition
         description: Always closed.
       - name: epoch
-        description: The newest epoch of its sequence.
+        description: "{{ doc('resequencer__epoch') }} This is the newest epoch."
       - name: head
         description: The state of its sequence (row sequence_state). Null for ranges.
       - name: gap

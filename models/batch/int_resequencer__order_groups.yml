@@ -5,7 +5,7 @@ models:
       down, its numbers are mirrored (~number) so that they count up.
     columns:
       - name: order_group
-        description: The name of the order group.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: algorithm
         description: >
           How ready times are computed: contiguous (consecutive numbers), sorted (keys that only have an order), linked (span_to or

@@ -12,13 +12,13 @@ models:
       - name: at
         description: When the outcome was reported. It is never before the clock of the previous run.
       - name: order_group
-        description: The ruleset, or the order_group that it shares with other rulesets.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: intake
-        description: >
-          The source of the record: ingest x 2^24 + the number of the file. For a table, the cursor. For outcomes and actions, their
-          intake in resequencer__inputs.
+        description: >-
+          {{ doc('resequencer__intake__of_message') }}
+          For outcomes and actions, it is their intake in resequencer__inputs.
       - name: place
-        description: The position within the intake, ascending within a file. For a table, a hash of the row.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: disposition
         description: "The kind of row: attempt, flight or dead_letter."
       - name: sent_at

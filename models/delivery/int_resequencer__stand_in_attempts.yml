@@ -10,17 +10,17 @@ models:
       - name: ruleset
         description: The ruleset of the stand-in's sequence.
       - name: order_group
-        description: The ruleset, or the order_group that it shares with other rulesets.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: The sequence id. It is '' if the ruleset puts all messages in one sequence.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart).
+        description: "{{ doc('resequencer__epoch') }}"
       - name: message_id
-        description: An id such as "stand-in 2 of orders/order-7". It is unique across all sequences.
+        description: "{{ doc('resequencer__message_id__of_stand_in') }}"
       - name: sequence_number
         description: "The number that it stands in for."
       - name: release_position
-        description: "1, 2, 3 … within the sequence."
+        description: "{{ doc('resequencer__release_position') }}"
       - name: batch_id
         description: "Batch that released it."
       - name: disposition

@@ -30,7 +30,7 @@ models:
           messages.
       - name: sequence_id
         data_type: string
-        description: The value as received.
+        description: "{{ doc('resequencer__sequence_id__of_input') }} It is the value as received."
       - name: from_number
         data_type: string
         description: The value as received.

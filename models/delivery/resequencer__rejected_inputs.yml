@@ -33,7 +33,7 @@ models:
         description: The reason in words.
       - name: message_id
         data_type: string
-        description: For an outcome, the value as received.
+        description: "{{ doc('resequencer__message_id__of_input') }}"
       - name: outcome
         data_type: string
         description: For an outcome, the value as received.
@@ -48,7 +48,7 @@ models:
         description: The ruleset or ordered subscription that the input names.
       - name: sequence_id
         data_type: string
-        description: For an action, the value as received.
+        description: "{{ doc('resequencer__sequence_id__of_input') }} For an action, it is the value as received."
       - name: from_number
         data_type: string
         description: For an action, the value as received.

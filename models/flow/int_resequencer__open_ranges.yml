@@ -12,11 +12,11 @@ models:
           config: *unless_lean
     columns:
       - name: ruleset
-        description: Order group.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: Group.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows each time the sequence restarts (reopen, reset).
+        description: "{{ doc('resequencer__epoch') }}"
       - name: start_number
         description: The first number of the sequence. Null for auto.
       - name: step

@@ -22,7 +22,7 @@ models:
       - name: ruleset
         description: Ruleset of the sequence.
       - name: sequence_id
-        description: 'Group the messages are ordered in.'
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: range_end
         description: Last requested number.
       - name: attempt
@@ -32,7 +32,7 @@ models:
           requested: no delivery of the newest attempt has been reported. sent: one has been reported. answered: no number is missing any
           more. given_up: the attempts are used up, or the missing numbers were skipped or replaced by stand-ins.
       - name: epoch
-        description: Starts at 1, and grows each time the sequence restarts (reopen, reset).
+        description: "{{ doc('resequencer__epoch') }}"
       - name: attempted_us
         description: Time of the latest attempt, in microseconds since 1970.
       - name: disposition

@@ -17,10 +17,10 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: Ruleset, or the order_group it shares with others.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
         data_type: string
-        description: Group the messages are ordered in.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: producer
         data_type: string
         description: The sender, from resequencer__producer. Null if unknown.
@@ -60,4 +60,4 @@ models:
         description: Latest arrival or release of the sequence (event time, UTC).
       - name: epoch
         data_type: bigint
-        description: Starts at 1, and grows each time the sequence restarts (reopen, reset).
+        description: "{{ doc('resequencer__epoch') }}"

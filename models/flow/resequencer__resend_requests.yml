@@ -18,10 +18,10 @@ models:
           - unique: {config: *unless_lean}
       - name: ruleset
         data_type: string
-        description: Ruleset, or the order_group it shares with others.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
         data_type: string
-        description: Group the messages are ordered in.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: range_start
         data_type: bigint
         description: First requested number.
@@ -65,4 +65,4 @@ models:
         description: Clock of the run that found it answered, or gave it up (UTC).
       - name: epoch
         data_type: bigint
-        description: Starts at 1, and grows each time the sequence restarts (reopen, reset).
+        description: "{{ doc('resequencer__epoch') }}"

@@ -5,13 +5,15 @@ models:
       released by then. Only the sequences that have a late message in this batch are sorted.
     columns:
       - name: sequence_hash
-        description: The hash of its sequence.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: epoch
-        description: Its epoch.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: intake
-        description: The ingest position of the message.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
-        description: Its place within the intake. The two identify the message, except that identical rows of a source table share them.
+        description: >-
+          {{ doc('resequencer__place__in_intake') }}
+          Intake and place identify the message, except that identical rows of a source table share them.
       - name: late_by_ms
         description: The delay in milliseconds. Null if a held sequence had released nothing yet. A filled number has no row.
 

@@ -11,7 +11,9 @@ models:
       - name: settled_at
         description: When its verdict took effect. Null while it is pending.
       - name: release_position
-        description: Its release position. Null unless it is released, or ready and waiting for a tick.
+        description: >-
+          {{ doc('resequencer__release_position') }}
+          Null unless the message is released, or ready and waiting for a tick.
       - name: blocked_by
         description: The number that it waits for. Null if it waits for none.
       - name: due_at

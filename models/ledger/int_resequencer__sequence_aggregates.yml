@@ -6,13 +6,13 @@ models:
       from them.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: order_group
-        description: The order group.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows by one each time the sequence restarts.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: before
         description: The state after the previous batch. Null if the sequence is new.
       - name: before_last_key_value

@@ -7,13 +7,13 @@ models:
       settled.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: order_group
-        description: The order group.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows by one each time the sequence restarts.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: final_us
         description: >
           When the last number is released or claimed, in this run or an earlier one, in microseconds since 1970. Null if that is

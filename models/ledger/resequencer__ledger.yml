@@ -66,31 +66,31 @@ models:
               )
     columns:
       # The columns are in table order (macro row_fields, row ledger). macros/rows/types.sql describes the structs.
-      - {name: ruleset, data_type: string, description: "The ruleset that matched the message. Null if none matched, and in rows about a sequence."}
-      - {name: order_group, data_type: string, description: "The ruleset, or the order_group that it shares with other rulesets."}
-      - {name: sequence_id, data_type: string, description: "The sequence id. It is '' if the ruleset puts all messages in one sequence."}
-      - {name: epoch, data_type: bigint, description: "Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart). Null for messages that are not orderable."}
-      - {name: message_id, data_type: string, description: "The message id as received, or one derived from the message's place."}
+      - {name: ruleset, data_type: string, description: "{{ doc('resequencer__ruleset__of_message') }} Null if none matched, and in rows about a sequence."}
+      - {name: order_group, data_type: string, description: "{{ doc('resequencer__order_group') }}"}
+      - {name: sequence_id, data_type: string, description: "{{ doc('resequencer__sequence_id') }}"}
+      - {name: epoch, data_type: bigint, description: "{{ doc('resequencer__epoch') }} Null for messages that are not orderable."}
+      - {name: message_id, data_type: string, description: "{{ doc('resequencer__message_id') }}"}
       - {name: sequence_number, data_type: bigint, description: "The published number of the message, claim or fill. Null if the key is not an integer."}
-      - {name: sort_key, data_type: string, description: "Key of the message, as text."}
-      - {name: arrived_at, data_type: timestamp, description: "When the message reached the resequencer, according to its record (UTC)."}
+      - {name: sort_key, data_type: string, description: "{{ doc('resequencer__sort_key') }}"}
+      - {name: arrived_at, data_type: timestamp, description: "{{ doc('resequencer__arrived_at') }}"}
       - {name: effective_arrived_at, data_type: timestamp, description: "The effective arrival (UTC): the later of arrived_at and the clock of the run before the one that read the message. For an attempt, when it was sent."}
       - {name: ingest, data_type: bigint, description: "The number of the ingest that read the message, from 1. For rows of a table, the number of the run."}
-      - {name: intake, data_type: bigint, description: "The source of the record: ingest x 2^24 + the number of the file. For a table, the cursor. For outcomes and actions, their intake in resequencer__inputs."}
-      - {name: place, data_type: bigint, description: "The position within the intake, ascending within a file. For a table, a hash of the row."}
-      - {name: is_last, data_type: boolean, description: "Whether the message is flagged as the last of its sequence."}
+      - {name: intake, data_type: bigint, description: "{{ doc('resequencer__intake__of_message') }} For outcomes and actions, it is their intake in resequencer__inputs."}
+      - {name: place, data_type: bigint, description: "{{ doc('resequencer__place__in_intake') }}"}
+      - {name: is_last, data_type: boolean, description: "{{ doc('resequencer__is_last') }}"}
       - {name: sequence_total, data_type: bigint, description: "The number of messages in the sequence, according to this message."}
       - {name: linked_number, data_type: bigint, description: "The last number that the message covers (span_to), or the key of the message before it (previous)."}
-      - {name: message_type, data_type: string, description: "The message type, as received."}
-      - {name: properties, data_type: "map<string,string>", description: "The message properties, as received. Null with resequencer__subscriptions, where the outlets look them up."}
-      - {name: body, data_type: string, description: "The message body, as received. Null with resequencer__subscriptions, where the outlets look it up."}
+      - {name: message_type, data_type: string, description: "{{ doc('resequencer__message_type__as_received') }}"}
+      - {name: properties, data_type: "map<string,string>", description: "{{ doc('resequencer__properties__as_received') }} Null with resequencer__subscriptions, where the outlets look them up."}
+      - {name: body, data_type: string, description: "{{ doc('resequencer__body__as_received') }} Null with resequencer__subscriptions, where the outlets look it up."}
       - {name: raw_record, data_type: string, description: "The record as it landed. It is kept for failures and for pending messages that are not orderable (null with resequencer__subscriptions). For an outcome or action, its record."}
       - {name: reason, data_type: string, description: "The reason for the verdict (docs/troubleshooting.md, Reasons). Null for an ordinary release. In a fill row it is met if the number arrived anyway. In an input row it is delivery or action."}
       - {name: detail, data_type: string, description: "The reason in words. In a fill row it is skip or gap_fill. In found and missed rows it is the fingerprint."}
       - {name: rejection_outlet, data_type: string, description: "For a message that is later than the clock and cannot be ordered, the outlet that it goes to once the clock reaches it."}
       - {name: rejection_reason, data_type: string, description: "The reason that such a message will have in that outlet."}
       - {name: settled_at, data_type: timestamp, description: "When the verdict took effect (UTC): released_at, bypassed_at or failed_at in the outlets. For an attempt, when its outcome was reported. Null while pending."}
-      - {name: release_position, data_type: bigint, description: "The release order within the sequence: 1, 2, 3 … Also set for a ready message that waits only for a tick or an outcome."}
+      - {name: release_position, data_type: bigint, description: "{{ doc('resequencer__release_position') }} It is also set for a ready message that waits only for a tick or an outcome."}
       - {name: late_by_ms, data_type: bigint, description: "For a late message, the milliseconds from the first release of the highest number released by then to its own arrival."}
       - {name: blocked_by, data_type: bigint, description: "For a pending message, the number that it waits for."}
       - {name: blocked_count, data_type: bigint, description: "How many messages of its sequence wait for the same number."}

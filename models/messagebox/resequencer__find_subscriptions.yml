@@ -81,7 +81,7 @@ models:
         description: Batch that routed it.
       - name: intake
         data_type: bigint
-        description: The intake of the message.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
         data_type: bigint
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"

@@ -80,10 +80,10 @@ models:
           Its current position in its host's queue, from 1. The order is priority, enqueued_at, intake, arrival, place and subscription.
       - name: intake
         data_type: bigint
-        description: The intake of the message.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
         data_type: bigint
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: batch_id
         data_type: bigint
         description: Batch that routed it. For an unacknowledged subscription, the batch that put it into the queue.

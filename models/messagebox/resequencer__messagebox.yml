@@ -22,11 +22,15 @@ models:
       meta: {key_tested_by: one_reference_per_subscription}
     columns:
       - name: intake
-        description: The intake of the message, outcome or action.
+        description: >-
+          {{ doc('resequencer__intake__of_message') }}
+          For outcomes and actions, it is their intake in resequencer__inputs.
       - name: place
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: message_id
-        description: Id of the message. Null unless outcomes or actions are read, or uids are derived from it.
+        description: >-
+          {{ doc('resequencer__message_id') }}
+          Null unless outcomes or actions are read, or uids are derived from it.
       - name: subscription
         description: Name of the subscription.
       - name: version

@@ -32,7 +32,7 @@ models:
         description: The content type given by its sender.
       - name: intake
         data_type: bigint
-        description: The intake of the message.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
         data_type: bigint
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"

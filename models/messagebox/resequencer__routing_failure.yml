@@ -19,7 +19,7 @@ models:
           - unique: {config: *unless_lean}
       - name: message_id
         data_type: string
-        description: Id of the message. If it has none, a hash of its record and place.
+        description: "{{ doc('resequencer__message_id') }}"
       - name: reason
         data_type: string
         description: >

@@ -66,7 +66,7 @@ models:
         description: Names of the context properties that its pipeline promotes for routing.
       - name: message_id
         data_type: string
-        description: Id of the message. If it has none, a hash of its record and place.
+        description: "{{ doc('resequencer__message_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: publisher
@@ -74,7 +74,7 @@ models:
         description: 'Which service published it, by default its property publisher: receive_port (the default), orchestration, solicit_response.'
       - name: arrived_at
         data_type: timestamp
-        description: When it reached the resequencer (UTC).
+        description: "{{ doc('resequencer__arrived_at') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: published_at
@@ -85,10 +85,10 @@ models:
           - not_null: {config: *unless_lean}
       - name: intake
         data_type: bigint
-        description: 'The intake of the message: its ingest batch and file, or its cursor value in an existing table.'
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
         data_type: bigint
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: parent_message_id
         data_type: string
         description: Id of the message that it is a changed copy of, from its property parent_message_id. May be null.

@@ -6,9 +6,9 @@ models:
       - name: is_orderable
         description: False for a message that routing has rejected, or that arrives after the clock.
       - name: epoch
-        description: 1, or a higher number once the sequence has restarted.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: sequence_hash
-        description: A hash of the order group and the sequence id. It sorts faster than text, and sequence_id breaks its ties.
+        description: "{{ doc('resequencer__sequence_hash') }} It sorts faster than text, and sequence_id breaks its ties."
       - name: sequence_number
         description: The number. Null for states, for ranges, and for keys that are not integers.
       - name: position

@@ -17,7 +17,7 @@ models:
       - name: previous_ready_moment
         description: When previous_accepted is ready.
       - name: release_position
-        description: Its place in the order of release, from 1. It counts only once the message is ready.
+        description: "{{ doc('resequencer__release_position') }} It is meaningful only once the message is ready."
       - name: release_moment
         description: When it can be released. Only features make this differ from ready_moment.
       - name: release_delay_us

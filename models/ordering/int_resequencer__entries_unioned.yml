@@ -11,11 +11,13 @@ models:
       - name: is_new
         description: Whether no earlier run has judged the entry. A message that was later than the previous clock is still new.
       - name: order_group
-        description: The order group of its sequence. Null for messages that match no ruleset.
+        description: "{{ doc('resequencer__order_group') }} Null for messages that match no ruleset."
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: The epoch in which an earlier run judged it. Null for a new arrival.
+        description: >-
+          {{ doc('resequencer__epoch') }}
+          This is the epoch in which an earlier run judged the entry. Null for a new arrival.
       - name: number
         description: The number to order by. For a state it is the threshold, and for a range its start. Null if the entry has none.
       - name: arrival_moment

@@ -13,41 +13,39 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The ruleset that matched the message. Null if the message was rejected before matching.
+        description: "{{ doc('resequencer__ruleset__of_message') }} Null if the message was rejected before matching."
       - name: sequence_id
         data_type: string
-        description: >
-          The sequence of the message: its sequence_id, or the result of group_by. It is '' if the ruleset puts all messages in one
-          sequence.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: message_id
         data_type: string
-        description: The message id. For a message without an id, a hash of its record and place.
+        description: "{{ doc('resequencer__message_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: sequence_number
         data_type: bigint
-        description: 'Number in the sequence. For key_type time it is microseconds since 1970. Null for other keys that are not integers.'
+        description: "{{ doc('resequencer__sequence_number__of_message') }}"
       - name: sort_key
         data_type: string
-        description: The key as text, after key_substitution if that is set.
+        description: "{{ doc('resequencer__sort_key') }}"
       - name: arrived_at
         data_type: timestamp
-        description: When the message reached the resequencer (UTC).
+        description: "{{ doc('resequencer__arrived_at') }}"
       - name: is_last
         data_type: boolean
-        description: Whether the message is flagged as the last of its sequence.
+        description: "{{ doc('resequencer__is_last') }}"
       - name: message_type
         data_type: string
-        description: The message type, as received.
+        description: "{{ doc('resequencer__message_type__as_received') }}"
       - name: properties
         data_type: map<string,string>
-        description: The message properties, as received.
+        description: "{{ doc('resequencer__properties__as_received') }}"
       - name: body
         data_type: string
-        description: The message body, unchanged.
+        description: "{{ doc('resequencer__body__as_received') }}"
       - name: batch_id
         data_type: bigint
-        description: The batch that decided the verdict.
+        description: "{{ doc('resequencer__batch_id__of_verdict') }}"
       - name: bypassed_at
         data_type: timestamp
         description: >

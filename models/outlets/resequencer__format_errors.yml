@@ -20,15 +20,15 @@ models:
         description: The ruleset that defines the format.
       - name: sequence_id
         data_type: string
-        description: The sequence of the message. It is '' if the ruleset puts all messages in one sequence.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: message_id
         data_type: string
-        description: Id of the message.
+        description: "{{ doc('resequencer__message_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: sequence_number
         data_type: bigint
-        description: Number in the sequence. For key_type time it is microseconds since 1970. Null for other keys that are not integers.
+        description: "{{ doc('resequencer__sequence_number__of_message') }}"
       - name: field
         data_type: string
         description: body, message_type, or the name of the property.

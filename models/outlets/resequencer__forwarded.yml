@@ -18,7 +18,7 @@ models:
     columns:
       - name: message_id
         data_type: string
-        description: The message id. For a message without an id, a hash of its record and place.
+        description: "{{ doc('resequencer__message_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: entity
@@ -32,15 +32,16 @@ models:
         description: The sequence_id as received.
       - name: sequence_id
         data_type: string
-        description: >
-          The sequence_id after forwarding. Null or empty if the rule's action left none. The message is then in
+        description: >-
+          {{ doc('resequencer__sequence_id__of_record') }}
+          Forwarding has been applied. Null or empty if the rule's action left no id. The message is then in
           resequencer__failure.
       - name: arrived_at
         data_type: timestamp
-        description: When it reached the resequencer (UTC).
+        description: "{{ doc('resequencer__arrived_at') }}"
       - name: intake
         data_type: bigint
-        description: "The source of the record: the ingest batch and file, or the cursor of an existing table."
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
         data_type: bigint
-        description: The position of the record within its intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"

@@ -16,32 +16,30 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The ruleset that matched the message. Null if the message was rejected before matching.
+        description: "{{ doc('resequencer__ruleset__of_message') }} Null if the message was rejected before matching."
       - name: sequence_id
         data_type: string
-        description: >
-          The sequence of the message: its sequence_id, or the result of group_by. It is '' if the ruleset puts all messages in one
-          sequence.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: message_id
         data_type: string
-        description: The message id. For a message without an id, a hash of its record and place.
+        description: "{{ doc('resequencer__message_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: sequence_number
         data_type: bigint
-        description: 'Number in the sequence. For key_type time it is microseconds since 1970. Null for other keys that are not integers.'
+        description: "{{ doc('resequencer__sequence_number__of_message') }}"
       - name: sort_key
         data_type: string
-        description: The key as text, after key_substitution if that is set.
+        description: "{{ doc('resequencer__sort_key') }}"
       - name: arrived_at
         data_type: timestamp
-        description: When the message reached the resequencer (UTC).
+        description: "{{ doc('resequencer__arrived_at') }}"
       - name: is_last
         data_type: boolean
-        description: Whether the message is flagged as the last of its sequence.
+        description: "{{ doc('resequencer__is_last') }}"
       - name: message_type
         data_type: string
-        description: The message type, as received.
+        description: "{{ doc('resequencer__message_type__as_received') }}"
       - name: properties
         data_type: map<string,string>
         description: The message properties. For a released message, the ruleset's formatting is applied.
@@ -50,7 +48,7 @@ models:
         description: The message body. For a released message, the ruleset's formatting is applied.
       - name: batch_id
         data_type: bigint
-        description: The batch that decided the verdict.
+        description: "{{ doc('resequencer__batch_id__of_verdict') }}"
       - name: verdict
         data_type: string
         description: released, bypass, failure or nohit. It is pending for a message that waits only for earlier deliveries.
@@ -69,8 +67,9 @@ models:
         description: released_at, bypassed_at or failed_at (UTC). For nohit it is arrived_at.
       - name: release_position
         data_type: bigint
-        description: >
-          The release order within the sequence: 1, 2, 3 … Set for released messages and for those that wait only for deliveries.
+        description: >-
+          {{ doc('resequencer__release_position') }}
+          It is set for released messages, and for those that wait only for deliveries.
       - name: handover_batch_id
         data_type: bigint
         description: >
@@ -88,7 +87,7 @@ models:
           - not_null: {config: *unless_lean}
       - name: order_group
         data_type: string
-        description: "The order group: the rulesets that order their messages together. Null if there is nothing to deliver."
+        description: "{{ doc('resequencer__order_group') }} Null if there is nothing to deliver."
       - name: attempt
         data_type: bigint
         description: The attempt to deliver next, for which no run has read an outcome yet. Null if there is nothing to deliver.

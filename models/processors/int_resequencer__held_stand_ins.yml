@@ -9,17 +9,17 @@ models:
       - name: ruleset
         description: Ruleset of the sequence.
       - name: order_group
-        description: "The order group: the ruleset's name, or the order_group that it shares with others."
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: "Group the messages are ordered in; '' where a ruleset has one group for all."
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows each time the sequence restarts (reopen, reset, restart).
+        description: "{{ doc('resequencer__epoch') }}"
       - name: message_id
-        description: An id such as "stand-in 2 of orders/order-7", unique over all sequences.
+        description: "{{ doc('resequencer__message_id__of_stand_in') }}"
       - name: sequence_number
         description: "The number that it stands in for."
       - name: release_position
-        description: Its future release position within the sequence, from 1.
+        description: "{{ doc('resequencer__release_position') }} This is the future position of the stand-in."
       - name: batch_id
         description: "The newest batch."
       - name: waiting_since

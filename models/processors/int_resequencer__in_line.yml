@@ -8,7 +8,7 @@ models:
       meta: {key_tested_by: resequencer__ledger}
     columns:
       - name: release_position
-        description: Release position within the sequence, from 1. For a held message, its future position.
+        description: "{{ doc('resequencer__release_position') }} For a held message, it is the future position."
       - name: verdict
         description: released, or pending.
       - name: attempt
@@ -26,21 +26,22 @@ models:
       - name: outcome
         description: For a held message, an outcome that has already been reported. It takes effect once the earlier messages are settled.
       - name: ruleset
-        description: "Ruleset that took the message."
+        description: "{{ doc('resequencer__ruleset__of_message') }}"
       - name: order_group
-        description: "The order group: the ruleset's name, or the order_group that it shares with others."
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: "Group the messages are ordered in; '' where a ruleset has one group for all."
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows each time the sequence restarts (reopen, reset, restart). Null for unordered messages.
+        description: "{{ doc('resequencer__epoch') }} Null for unordered messages."
       - name: message_id
-        description: Id of the message, as received or derived from its place.
+        description: "{{ doc('resequencer__message_id') }}"
       - name: sequence_number
-        description: "Number in the sequence; null where the key is no integer."
+        description: "{{ doc('resequencer__sequence_number__of_message') }}"
       - name: batch_id
         description: "Batch that released the message."
       - name: intake
-        description: >
-          The intake: ingest x 2^24 + file number, or the cursor of a table. For outcomes and actions, the intake in resequencer__inputs.
+        description: >-
+          {{ doc('resequencer__intake__of_message') }}
+          For outcomes and actions, it is their intake in resequencer__inputs.
       - name: place
-        description: Position within its intake. It ascends within a file, and is a hash of the row for a table.
+        description: "{{ doc('resequencer__place__in_intake') }}"

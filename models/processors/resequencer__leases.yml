@@ -22,7 +22,7 @@ models:
           - not_null: {config: *unless_lean}
       - name: sequence_id
         data_type: string
-        description: "Group the messages are ordered in; '' where a ruleset has one group for all."
+        description: "{{ doc('resequencer__sequence_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: processor

@@ -17,35 +17,37 @@ models:
       - name: intake_cursor
         description: The growing column by which new records are found, in its original type.
       - name: intake
-        description: >
-          The source of the record: ingest x 2^24 + the number of the file. For a table, the cursor. For outcomes and actions, their
-          intake in resequencer__inputs.
+        description: >-
+          {{ doc('resequencer__intake__of_message') }}
+          For outcomes and actions, it is their intake in resequencer__inputs.
       - name: place
-        description: The position within the intake, ascending within a file. For a table, a hash of the row.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: raw_record
         description: The record as it landed.
       - name: undecodable
         description: Why the record cannot be decoded. Null if it can.
       - name: message_id
-        description: The message id. For a message without an id, a hash of its record and place.
+        description: "{{ doc('resequencer__message_id') }}"
       - name: sequence_id
-        description: The sequence id, as received or as a rule sets it.
+        description: >-
+          {{ doc('resequencer__sequence_id__of_record') }}
+          It is the value as received, unless a forwarding rule sets it.
       - name: sequence_number
         description: The sequence number, as received.
       - name: sequence_total
         description: The number of messages in the sequence, according to this message.
       - name: is_last
-        description: Whether the message is flagged as the last of its sequence.
+        description: "{{ doc('resequencer__is_last') }}"
       - name: arrived_at
-        description: When the message reached the resequencer, according to its record (UTC).
+        description: "{{ doc('resequencer__arrived_at') }}"
       - name: arrived_at_text
         description: arrived_at as received, as text.
       - name: message_type
-        description: The message type, as received.
+        description: "{{ doc('resequencer__message_type__as_received') }}"
       - name: properties
-        description: The message properties, as received.
+        description: "{{ doc('resequencer__properties__as_received') }}"
       - name: body
-        description: The message body, as received.
+        description: "{{ doc('resequencer__body__as_received') }}"
       - name: file_path
         description: >
           The file that contained the record. Null for a table. This column, parts and has_invalid_parts exist only with

@@ -8,15 +8,15 @@ models:
       meta: {key_tested_by: resequencer__ledger}
     columns:
       - name: ruleset
-        description: First ruleset matched.
+        description: "{{ doc('resequencer__ruleset__of_message') }} If several match, it is the first."
       - name: order_group
-        description: The order group of that ruleset.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: group_key
         description: "The sequence within the order group: the result of group_by."
       - name: sequence_number
         description: The key as a number. Null for double, decimal and string keys, which are in key_value.
       - name: sort_key
-        description: The key as text.
+        description: "{{ doc('resequencer__sort_key') }}"
       - name: rejection_outlet
         description: failure, nohit, or bypass with an outlink. Null if the message can be ordered.
       - name: rejection_reason
@@ -34,13 +34,13 @@ models:
       - name: intake_cursor
         description: The growing column by which new records are found, in its original type.
       - name: intake
-        description: >
-          The source of the record: ingest x 2^24 + the number of the file. For a table, the cursor. For outcomes and actions, their
-          intake in resequencer__inputs.
+        description: >-
+          {{ doc('resequencer__intake__of_message') }}
+          For outcomes and actions, it is their intake in resequencer__inputs.
       - name: place
-        description: The position within the intake, ascending within a file. For a table, a hash of the row.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: message_id
-        description: The message id as received, or one derived from the message's place.
+        description: "{{ doc('resequencer__message_id') }}"
       - name: key_value
         description: The key, if it cannot be stored as a bigint (row key_value).
       - name: linked_number
@@ -48,16 +48,16 @@ models:
       - name: claim
         description: The id by which claims find the message, and whether it is a claim itself (row claim).
       - name: arrived_at
-        description: When the message reached the resequencer, according to its record (UTC).
+        description: "{{ doc('resequencer__arrived_at') }}"
       - name: is_last
-        description: Whether the message is flagged as the last of its sequence.
+        description: "{{ doc('resequencer__is_last') }}"
       - name: sequence_total
         description: The number of messages in the sequence, according to this message.
       - name: message_type
-        description: The message type, as received.
+        description: "{{ doc('resequencer__message_type__as_received') }}"
       - name: properties
-        description: The message properties, as received.
+        description: "{{ doc('resequencer__properties__as_received') }}"
       - name: body
-        description: The message body, as received.
+        description: "{{ doc('resequencer__body__as_received') }}"
       - name: raw_record
         description: The record as it landed.

@@ -13,11 +13,11 @@ models:
           config: *unless_lean
     columns:
       - name: ruleset
-        description: Order group.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart).
+        description: "{{ doc('resequencer__epoch') }}"
       - name: is_newest_epoch
         description: Whether this is the newest epoch of the sequence.
       - name: is_closed

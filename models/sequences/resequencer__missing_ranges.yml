@@ -17,10 +17,10 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The ruleset, or the order_group that it shares with other rulesets.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
         data_type: string
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: range_start
         data_type: bigint
         description: First number missing.
@@ -57,4 +57,4 @@ models:
               config: *unless_lean
       - name: epoch
         data_type: bigint
-        description: Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart).
+        description: "{{ doc('resequencer__epoch') }}"

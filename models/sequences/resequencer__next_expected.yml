@@ -16,10 +16,10 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The ruleset, or the order_group that it shares with other rulesets.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
         data_type: string
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: next_expected
         data_type: bigint
         description: >
@@ -53,5 +53,4 @@ models:
         description: Latest arrival or release of the sequence (event time, UTC).
       - name: epoch
         data_type: bigint
-        description: >
-          Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart). Only the newest epoch is shown.
+        description: "{{ doc('resequencer__epoch') }} Only the newest epoch is shown."

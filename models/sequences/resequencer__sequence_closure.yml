@@ -16,10 +16,10 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The ruleset, or the order_group that it shares with other rulesets.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
         data_type: string
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: closed_at
         data_type: timestamp
         description: When it ended (event time, UTC).
@@ -43,4 +43,4 @@ models:
           decimal or string.
       - name: epoch
         data_type: bigint
-        description: Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart).
+        description: "{{ doc('resequencer__epoch') }}"

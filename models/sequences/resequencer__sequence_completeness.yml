@@ -16,10 +16,10 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The ruleset, or the order_group that it shares with other rulesets.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
         data_type: string
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: first_number
         data_type: bigint
         description: "The first number: the start. With start auto, the lowest number that is released or held."
@@ -62,4 +62,4 @@ models:
           - not_null: {config: *unless_lean}
       - name: epoch
         data_type: bigint
-        description: Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart).
+        description: "{{ doc('resequencer__epoch') }}"

@@ -18,10 +18,10 @@ models:
     columns:
       - name: ruleset
         data_type: string
-        description: The ruleset, or the order_group that several rulesets share.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
         data_type: string
-        description: "The id of the session: the sequence that its messages are ordered in."
+        description: "{{ doc('resequencer__sequence_id') }} It is the id of the session."
       - name: batch_id
         data_type: bigint
         description: The batch that produced this state.
@@ -32,7 +32,7 @@ models:
         description: Clock of that batch.
       - name: epoch
         data_type: bigint
-        description: Starts at 1, and grows by one each time the sequence restarts (reopen, reset, restart).
+        description: "{{ doc('resequencer__epoch') }}"
       - name: status
         data_type: string
         description: open, suspended or closed.

@@ -11,21 +11,21 @@ models:
       - name: intake_cursor
         description: The growing column by which new records are found, in its original type.
       - name: intake
-        description: 'The same as a number: batch and file of the ingest, or the cursor of an existing table.'
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
-        description: Place within the intake, ascending.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: raw_record
         description: The record as it landed.
       - name: undecodable
         description: Why the record cannot be decoded. Null if it can.
       - name: message_id
-        description: Id, or a hash of the record and its place.
+        description: "{{ doc('resequencer__message_id') }}"
         data_tests:
           - not_null: {config: *unless_lean}
       - name: sequence_number
         description: "The number as received: text, or numeric if the source column is numeric."
       - name: arrived_at
-        description: The arrival time (UTC). Null if it cannot be read.
+        description: "{{ doc('resequencer__arrived_at') }} Null if the time cannot be read."
       - name: file_path
         description: >
           The file that contained the record. Null for a table. This column, parts and has_invalid_parts exist only with
@@ -35,16 +35,16 @@ models:
       - name: has_invalid_parts
         description: Whether it is undecodable because of its parts.
       - name: sequence_id
-        description: The sequence id, as received.
+        description: "{{ doc('resequencer__sequence_id__of_record') }} It is the value as received."
       - name: sequence_total
         description: The number of messages in the sequence, according to this message.
       - name: is_last
-        description: Whether the message is flagged as the last of its sequence.
+        description: "{{ doc('resequencer__is_last') }}"
       - name: arrived_at_text
         description: arrived_at as received, as text.
       - name: message_type
-        description: The message type, as received.
+        description: "{{ doc('resequencer__message_type__as_received') }}"
       - name: properties
-        description: The message properties, as received.
+        description: "{{ doc('resequencer__properties__as_received') }}"
       - name: body
-        description: The message body, as received.
+        description: "{{ doc('resequencer__body__as_received') }}"

@@ -269,6 +269,29 @@ def test_columns_that_nothing_is_said_of_are_named(tmp_path: Path) -> None:
     ]
 
 
+def test_a_column_with_a_docs_block_must_use_it(tmp_path: Path) -> None:
+    blocks = ("epoch", "epoch__stored", "batch_id__of_verdict")
+    given = project(
+        tmp_path,
+        {
+            "models/columns.md": "".join(
+                f"{{% docs resequencer__{name} %}}Text.{{% enddocs %}}\n" for name in blocks
+            ),
+            "models/described.yml": """models:
+  - {name: extended, columns: [{name: epoch, description: "{{ doc('resequencer__epoch') }} Or null."}]}
+  - {name: variant, columns: [{name: epoch, description: "{{ doc('resequencer__epoch__stored') }}"}]}
+  - {name: no_usual_meaning, columns: [{name: batch_id, description: The newest batch.}]}
+  - {name: reworded, columns: [{name: epoch, description: Its epoch.}]}
+  - {name: mixed_up, columns: [{name: epoch, description: "{{ doc('resequencer__batch_id__of_verdict') }}"}]}
+""",
+        },
+    )
+    assert [fault for fault in given.faults()["descriptions of models and columns"] if "block" in fault] == [
+        "reworded.epoch: start its description with a block of models/columns.md",
+        "mixed_up.epoch: start its description with a block of models/columns.md",
+    ]
+
+
 def test_a_circle_is_named_with_its_edges(tmp_path: Path) -> None:
     given = project(
         tmp_path, {"macros/keys/rank.sql": "{% macro rank(key) %}{{ hold(key) }}{% endmacro %}\n"}

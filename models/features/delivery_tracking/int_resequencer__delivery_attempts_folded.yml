@@ -4,7 +4,7 @@ models:
       The delivery attempts and state of each sent message. One row per row of int_resequencer__entries_with_outcomes.
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: reports
         description: The outcomes of a message that has not been sent. Null if it has.
       - name: ended_at

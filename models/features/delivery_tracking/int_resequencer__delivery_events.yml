@@ -5,11 +5,11 @@ models:
       earlier run, or one outcome or action that is set aside because it is rejected or later than the clock.
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: order_group
-        description: "The order group of its sequence."
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: "The sequence id."
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: followed
         description: The event (row followed).
 

@@ -4,13 +4,13 @@ models:
       The delivery state of each sequence. One row is one epoch of a sequence.
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: order_group
-        description: "The order group of its sequence."
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: "The sequence id."
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: "The epoch."
+        description: "{{ doc('resequencer__epoch') }}"
       - name: delivery_state
         description: The delivery state that the next run reads (row delivery_state).
       - name: changed_us

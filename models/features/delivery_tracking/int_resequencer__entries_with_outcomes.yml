@@ -6,11 +6,11 @@ models:
       is not an entry (reported), or an input that is set aside (aside).
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: order_group
-        description: "The order group of its sequence."
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: "The sequence id."
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: entry
         description: The entry, with all its columns. Null if the row is not an entry.
       - name: followed
@@ -18,15 +18,15 @@ models:
       - name: kind
         description: The kind of entry (message, fill, state …) or of delivery event (carried, asked, reported, aside).
       - name: epoch
-        description: Its epoch. A row without an epoch gets a number above all epochs.
+        description: "{{ doc('resequencer__epoch') }} A row without an epoch gets a number above all epochs."
       - name: release_position
-        description: The release position of its message. Null if the row is not a message.
+        description: "{{ doc('resequencer__release_position') }} Null if the row is not a message."
       - name: number
         description: "The number of its message."
       - name: intake
-        description: The intake of its message.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
-        description: The place of its message within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: reports
         description: The outcomes of its message, in order.
       - name: news

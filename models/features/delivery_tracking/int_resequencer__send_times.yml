@@ -4,7 +4,7 @@ models:
       The send times of messages, ignoring the ends of sequences. One row per row of int_resequencer__entries_with_outcomes.
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: holds
         description: The messages that block its sequence, each with the period of the block (row hold).
       - name: by_the_clock

@@ -4,7 +4,7 @@ models:
       One row per row of int_resequencer__entries_with_outcomes, with the end of its epoch.
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: opened_at
         description: "When its epoch began."
       - name: last_activity_us

@@ -5,7 +5,7 @@ models:
       deliveries, sent(k) = max( ready(k), max{ settle(j) : j < k } ). Otherwise it is ready(k).
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: ready_moment
         description: When a message is released if no delivery blocks it. Null if that is unknown, or if the row is not a message.
       - name: settled_at

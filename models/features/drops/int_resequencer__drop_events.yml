@@ -5,11 +5,11 @@ models:
       the events in order and the initial state for int_resequencer__drops_folded.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: The epoch.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: is_contiguous
         description: Whether the numbers are expected to be consecutive.
       - name: replaces

@@ -6,11 +6,11 @@ models:
       at that moment. That depends on all earlier events, so the model is a fold. It is empty if there is no such sequence.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: The epoch.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: thrown
         description: >
           removed lists the dropped messages and their earlier duplicates and replaced copies, with the reason and the moment. It

@@ -6,9 +6,9 @@ models:
       is empty without on_gap: stand_in.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
 
 unit_tests:
   - name: int_resequencer__oversized_gap_candidates__jumps

@@ -6,7 +6,7 @@ models:
       that opens no epoch has no effect and no row.
     columns:
       - name: epoch
-        description: Starts at 1, and grows by one each time the sequence restarts.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: start_position
         description: >
           The position at which its epoch begins: the start that an operator has set, or else that of the order group. Null with

@@ -4,7 +4,7 @@ models:
       One row per entry, without an epoch if it is new.
     columns:
       - name: epoch
-        description: The stored epoch, or null.
+        description: "{{ doc('resequencer__epoch') }} This is the stored epoch, or null."
 
 unit_tests:
   - name: int_resequencer__epochs_cleared__new_and_carried

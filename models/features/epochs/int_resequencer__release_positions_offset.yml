@@ -5,7 +5,9 @@ models:
       position within the epoch + the positions that all earlier epochs have used.
     columns:
       - name: release_position
-        description: Its release position across all epochs, from 1. A position assigned in an earlier run is kept.
+        description: >-
+          {{ doc('resequencer__release_position') }}
+          It counts across all epochs. A position assigned in an earlier run is kept.
 
 unit_tests:
   - name: int_resequencer__release_positions_offset__epochs

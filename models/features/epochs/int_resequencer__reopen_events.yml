@@ -5,9 +5,9 @@ models:
       initial state for int_resequencer__reopens_folded.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: is_contiguous
         description: Whether the numbers are expected to be consecutive.
       - name: start_position

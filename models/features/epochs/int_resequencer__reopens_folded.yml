@@ -7,9 +7,9 @@ models:
       Each opening depends on the previous epoch, so the model is a fold. It is empty if no sequence can reopen.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: newest_epoch
         description: The newest epoch of earlier runs, or 1 for a new sequence.
       - name: openings

@@ -5,7 +5,7 @@ models:
       The model is empty if there are none.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: events
         description: >
           Each outcome or action with its moment (arrival_moment), in the event format of int_resequencer__reopen_events. action is

@@ -4,7 +4,7 @@ models:
       The times at which sequences have been inactive for expire_after. One row is one sequence that can expire.
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: last_activity_us
         description: The time of the latest arrival, outcome or action.
       - name: expires_us

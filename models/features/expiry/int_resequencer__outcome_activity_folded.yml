@@ -4,7 +4,7 @@ models:
       One row per outcome or action that counts as activity of a sequence with expire_after. The model is empty if there are none.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: moment
         description: When it takes effect (row moment).
       - name: action

@@ -5,9 +5,9 @@ models:
       The model is used only if expire_after is set, and sequences reopen or track restarts.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: order_group
-        description: The ruleset, or the order_group that it shares with other rulesets.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: subject
         description: Intake and place of the message, as text.
       - name: number

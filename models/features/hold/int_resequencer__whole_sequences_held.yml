@@ -9,9 +9,9 @@ models:
       - name: release_moment
         description: When it is released. Null if it is not ready, or if its sequence is not complete.
       - name: release_position
-        description: >
-          Its release position. A held sequence counts the messages that are released together, after the last position of earlier
-          runs.
+        description: >-
+          {{ doc('resequencer__release_position') }}
+          A held sequence counts the messages that are released together, after the last position of earlier runs.
       - name: previous_accepted
         description: >
           The position, kind and body hash of the accepted entry before this one. In a held sequence it can be an entry that was

@@ -4,9 +4,9 @@ models:
       The skipped ranges of linked messages. One row is a part that one message has covered since, or that is still missing.
     columns:
       - name: sequence_hash
-        description: "Hash of the order group and the sequence id."
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: epoch
-        description: "Its epoch."
+        description: "{{ doc('resequencer__epoch') }}"
       - name: filled_by
         description: "The arrival moment of the first message that covers it. Null if it is still missing."
       - name: skipped

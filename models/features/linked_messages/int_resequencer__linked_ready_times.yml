@@ -11,7 +11,7 @@ models:
       - name: ready_moment
         description: When it is ready. Null if it is not accepted, or if it waits for a message that has not arrived.
       - name: release_position
-        description: Its place in the order of release, from 1. Only meaningful once it is ready.
+        description: "{{ doc('resequencer__release_position') }} It is meaningful only once the message is ready."
       - name: extras
         description: >
           extras.link keeps the fields from int_resequencer__links_resolved, and gains these. reason is why it is bypassed. settles

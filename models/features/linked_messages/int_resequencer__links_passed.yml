@@ -4,9 +4,9 @@ models:
       One row per new or held linked message (span_to, previous), with the moment at which the threshold passes it.
     columns:
       - name: sequence_hash
-        description: "Hash of the order group and the sequence id."
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: epoch
-        description: "Its epoch."
+        description: "{{ doc('resequencer__epoch') }}"
       - name: arrival_moment
         description: "When it arrived."
       - name: passed_at

@@ -4,9 +4,9 @@ models:
       One row per new or held linked message, with its ready time and the numbers that are skipped below it.
     columns:
       - name: sequence_hash
-        description: "Hash of the order group and the sequence id."
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: epoch
-        description: "Its epoch."
+        description: "{{ doc('resequencer__epoch') }}"
       - name: is_behind
         description: "Whether the threshold had passed it before it arrived."
       - name: is_covered

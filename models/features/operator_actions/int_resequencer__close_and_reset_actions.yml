@@ -6,11 +6,11 @@ models:
       step is excluded.
     columns:
       - name: order_group
-        description: The order group of its sequence.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: sequence_hash
-        description: Hash of order group and sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: action
         description: terminate, close or reset.
       - name: arrival_moment

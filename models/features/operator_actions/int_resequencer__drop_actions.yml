@@ -5,9 +5,9 @@ models:
       must be integers, and its order group must track actions.
     columns:
       - name: sequence_hash
-        description: Hash of order group and sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: arrival_moment
         description: The moment at which it takes effect, computed like an effective arrival.
       - name: from_position

@@ -5,21 +5,21 @@ models:
       that a resend names.
     columns:
       - name: order_group
-        description: "The order group of its sequence."
+        description: "{{ doc('resequencer__order_group') }}"
       - name: sequence_id
-        description: "The sequence id."
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: intake
-        description: The intake of its message.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
-        description: The place of its message within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: message_id
-        description: "The id of its message."
+        description: "{{ doc('resequencer__message_id') }}"
       - name: ruleset
-        description: "The ruleset of its message."
+        description: "{{ doc('resequencer__ruleset__of_message') }}"
       - name: number
         description: "The number of its message, as published."
       - name: epoch
-        description: "The epoch of its message."
+        description: "{{ doc('resequencer__epoch') }} This is the epoch of the resent message."
       - name: course
         description: "Its delivery state (row course): settled, with the number of attempts so far."
 

@@ -5,7 +5,7 @@ models:
       events in the format that int_resequencer__restarts_folded reads.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: events
         description: The actions, and the outcomes that count as activity, in order (row event).
       - name: failing

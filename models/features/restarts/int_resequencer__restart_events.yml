@@ -5,9 +5,9 @@ models:
       initial state for int_resequencer__restarts_folded.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: newest_epoch
         description: The newest epoch of earlier runs, or 1 for a new sequence.
       - name: rules

@@ -5,7 +5,7 @@ models:
       start: auto, a range is added too, which skips all numbers below the one that opened the epoch.
     columns:
       - name: epoch
-        description: Starts at 1, and grows by one each time the sequence restarts. Null for sequences that do not track restarts.
+        description: "{{ doc('resequencer__epoch') }} Null for sequences that do not track restarts."
       - name: stands_again
         description: Whether it is the state of a sequence that tracks restarts. int_resequencer__epochs_assigned keeps those rows.
 

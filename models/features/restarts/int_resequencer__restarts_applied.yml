@@ -5,9 +5,9 @@ models:
       arrival, and when a sender restart ends its epoch. Entries of other sequences are unchanged.
     columns:
       - name: epoch
-        description: >
-          Starts at 1, and grows by one each time the sequence restarts. Null for sequences that do not track restarts. An
-          unconfirmed restart candidate gets a number above all epochs.
+        description: >-
+          {{ doc('resequencer__epoch') }}
+          Null for sequences that do not track restarts. An unconfirmed restart candidate gets a number above all epochs.
       - name: arrival_moment
         description: The moment at which it counts as having arrived. original_arrival keeps the moment of its actual arrival.
       - name: opening

@@ -6,9 +6,9 @@ models:
       messages, so the model is a fold. It is empty if no ruleset tracks restarts.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: newest_epoch
         description: The newest epoch of earlier runs, or 1 for a new sequence.
       - name: found

@@ -23,7 +23,7 @@ models:
       - name: ready_moment
         description: The moment at which its session ends. Null for duplicates.
       - name: release_position
-        description: Its place in the order of release, from 1. Only meaningful once it is ready.
+        description: "{{ doc('resequencer__release_position') }} It is meaningful only once the message is ready."
       - name: writes_state
         description: >
           Whether it is the first entry of its sequence and epoch. That entry writes the ledger rows that exist once per sequence.

@@ -6,9 +6,9 @@ models:
       the arrival times. It is empty without tumbling sessions.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: session_starts
         description: When its sessions begin, ascending, in microseconds since 1970. The first may be one of an earlier run that is still open.
 

@@ -13,13 +13,13 @@ models:
       - name: ruleset
         description: "The ruleset it names, or the only one there is. Null if neither."
       - name: order_group
-        description: The order group of the sequence that it names. Null for an outcome that names no sequence.
+        description: "{{ doc('resequencer__order_group') }} Null for an outcome that names no sequence."
       - name: sequence_id
-        description: The sequence id that it names. Null for an outcome that names no sequence.
+        description: "{{ doc('resequencer__sequence_id__of_input') }} Null for an outcome that names no sequence."
       - name: intake
         description: The intake of its file or batch.
       - name: place
-        description: The place of its message within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: stated_us
         description: The time stated in the input.
       - name: at_us

@@ -4,7 +4,7 @@ models:
       Outcomes and actions, matched to their sequence and message. One row is one outcome or action.
     columns:
       - name: sequence_hash
-        description: The hash of the order group and the sequence id. It keeps the rows of a sequence together.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: message_intake
         description: For an outcome, the intake of its message. With message_place it identifies the message.
       - name: message_place

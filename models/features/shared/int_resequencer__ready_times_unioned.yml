@@ -14,7 +14,7 @@ models:
       - name: is_first_copy
         description: Whether it is the first arrival of its number, or of its key and id.
       - name: release_position
-        description: Its place in the order of release, from 1. Only meaningful once it is ready.
+        description: "{{ doc('resequencer__release_position') }} It is meaningful only once the message is ready."
       - name: previous_ready_moment
         description: When the accepted entry before it is ready. Null for algorithms that do not use neighbours.
 

@@ -5,11 +5,11 @@ models:
       distinguish a duplicate from another message with the same key. The model is empty if no order group needs them.
     columns:
       - name: sequence_hash
-        description: Hash of the order group and the sequence id.
+        description: "{{ doc('resequencer__sequence_hash') }}"
       - name: sequence_id
-        description: The sequence id.
+        description: "{{ doc('resequencer__sequence_id') }}"
       - name: epoch
-        description: Starts at 1, and grows by one each time the sequence restarts.
+        description: "{{ doc('resequencer__epoch') }}"
       - name: position
         description: The key, as a position.
       - name: message_ids

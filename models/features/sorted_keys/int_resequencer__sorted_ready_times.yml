@@ -32,7 +32,7 @@ models:
       - name: received_below
         description: The position of the highest accepted key below it. Null if there is none.
       - name: release_position
-        description: Its place in the order of release, from 1. Only meaningful once it is ready.
+        description: "{{ doc('resequencer__release_position') }} It is meaningful only once the message is ready."
       - name: previous_accepted
         description: Always null here. Sorted keys have no known neighbours.
       - name: enclosing_range

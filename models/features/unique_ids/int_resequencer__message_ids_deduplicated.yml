@@ -5,7 +5,7 @@ models:
       whatever its key. A message with a new id gets extras.is_first_of_id, so that the ledger stores the id.
     columns:
       - name: order_group
-        description: The order group it belongs to.
+        description: "{{ doc('resequencer__order_group') }}"
       - name: kind
         description: The kind of entry, such as message, state or range.
 

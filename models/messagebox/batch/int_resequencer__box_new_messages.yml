@@ -4,7 +4,7 @@ models:
       The messages that this run reads: new ones, and those that waited for the clock. One row per message, with the run that ingested it.
     columns:
       - name: message_id
-        description: Id of the message. Null unless outcomes can name it or uids are derived from it.
+        description: "{{ doc('resequencer__message_id') }} Null unless outcomes can name it or uids are derived from it."
       - name: promoted
         description: 'The properties by which it is routed: name -> value.'
       - name: run

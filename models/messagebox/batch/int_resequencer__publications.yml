@@ -10,11 +10,11 @@ models:
       - name: intake_cursor
         description: The increasing column by which new records are found, in its original type.
       - name: intake
-        description: 'The intake of the message: its ingest batch and file, or its cursor value in an existing table.'
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: message_id
-        description: Id of the message. If it has none, a hash of its record and place.
+        description: "{{ doc('resequencer__message_id') }}"
       - name: message_uid
         description: Its uid (uidMessageID), derived from its file and place, or from message_id (resequencer__message_identity).
       - name: entity
@@ -53,17 +53,17 @@ models:
       - name: publisher
         description: 'Which service published it: receive_port, orchestration, solicit_response.'
       - name: arrived_at
-        description: When it reached the resequencer (UTC).
+        description: "{{ doc('resequencer__arrived_at') }}"
       - name: raw_record
         description: The record as it landed. It identifies a record that has to be set aside.
       - name: sequence_id
-        description: The sequence id of the record, after forwarding.
+        description: "{{ doc('resequencer__sequence_id__of_record') }} Forwarding has been applied."
       - name: sequence_number
         description: Its sequence number, as text.
       - name: sequence_total
         description: The number of messages that it announces for its sequence.
       - name: is_last
-        description: Whether it is flagged as the last of its sequence.
+        description: "{{ doc('resequencer__is_last') }}"
       - name: file_path
         description: The file that it landed in. Null for a table that is read in place.
 

@@ -13,7 +13,7 @@ models:
       - name: intake
         description: The intake of the record.
       - name: place
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: at
         description: Position in the event order.
       - name: component

@@ -5,9 +5,9 @@ models:
       entry comes from routing, or from freeing a suspended reference.
     columns:
       - name: intake
-        description: The message's intake position.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
-        description: Its place in the file.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: subscription
         description: The subscription, which is a ruleset of the ledger.
       - name: enqueued_us

@@ -17,9 +17,9 @@ models:
       - name: content_type
         description: The content type given by its sender.
       - name: intake
-        description: The intake of the message.
+        description: "{{ doc('resequencer__intake__of_message') }}"
       - name: place
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
 
 unit_tests:
   - name: int_resequencer__box_parts__one_row_a_part

@@ -7,6 +7,6 @@ models:
       - name: intake
         description: The intake of the record.
       - name: place
-        description: Place within the intake.
+        description: "{{ doc('resequencer__place__in_intake') }}"
       - name: published_at
         description: Its effective arrival (UTC).
