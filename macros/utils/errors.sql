@@ -5,8 +5,8 @@
     -#}
     {%- set message = setting ~ ' ' ~ problem ~ (' ' if problem.endswith('?') else '. ') ~ 'Fix: ' ~ remedy ~ '.' -%}
     {%- if execute and resequencer.run_cache().pop('is_starting', false) -%}
-        {%- do restore_spark_conf() -%}
         {%- do restore_loggers() -%}
+        {%- do restore_spark_conf() -%}
     {%- endif -%}
     {%- if target.type == 'sparksession' -%}
         {%- do adapter.stop_for_configuration(message) -%}

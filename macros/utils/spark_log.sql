@@ -1,38 +1,25 @@
 {% macro mute_false_warnings() -%}
-    {#-
-        Raises the level of Spark's loggers that warn of healthy statements, until `restore_loggers`. It affects only a Spark that
-        Python has started, whose log is part of dbt's output. Errors are still logged.
-        The original levels are saved in Java's system properties, so they survive a failed run. A logger's text has its level.
-    -#}
-    {%- set query -%}
-        select
-            java_method('java.lang.System', 'setProperty', property, java_method(
-                'java.lang.System', 'getProperty', property,
-                regexp_extract(java_method('org.apache.logging.log4j.LogManager', 'getLogger', logger), ':([A-Z]+)')
-            )) as saved,
-            java_method('org.apache.logging.log4j.core.config.Configurator', 'setLevel', logger, 'ERROR') as muted
-        from {{ _noisy_loggers() }}
-        where endswith(java_method('java.lang.System', 'getProperty', 'sun.java.command'), 'pyspark-shell')
-    {%- endset -%}
-    {%- do query_or_none(query) if adapter.type() == 'spark' -%}
+    {#- Raises the level of Spark's loggers that warn of healthy statements, until `restore_loggers`. Errors are still logged. -#}
+    {%- if adapter.type() == 'spark' -%}
+        {%- do run_cache().update(has_muted_loggers=true) -%}
+        {%- do _set_noisy_loggers("'ERROR'") -%}
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro restore_loggers() -%}
-    {#- Gives the loggers the levels that they had before `mute_false_warnings`. -#}
-    {%- set query -%}
-        select java_method(
-            'org.apache.logging.log4j.core.config.Configurator', 'setLevel', logger,
-            java_method('java.lang.System', 'clearProperty', property)
-        ) as restored
-        from {{ _noisy_loggers() }}
-        where java_method('java.lang.System', 'getProperty', property, '') <> ''
-    {%- endset -%}
-    {%- do query_or_none(query) if adapter.type() == 'spark' -%}
+    {#-
+        Gives the muted loggers the root logger's level, which they have by default. SQL cannot read a logger's own level, because
+        java_method chooses between getLogger(String) and getLogger(Object) by chance.
+        Call it before restore_spark_conf, which turns SQL scripts off again in Spark 4.0.
+    -#}
+    {%- if run_cache().pop('has_muted_loggers', false) -%}
+        {%- do _set_noisy_loggers("regexp_extract(java_method('org.apache.logging.log4j.LogManager', 'getRootLogger'), ':([A-Z]+)')") -%}
+    {%- endif -%}
 {%- endmacro %}
 
-{% macro _noisy_loggers() -%}
+{% macro _set_noisy_loggers(level) -%}
     {#-
-        A relation of each logger to mute, and the property that saves its level.
+        `level` is SQL. This affects only a Spark that Python has started, whose log is part of dbt's output.
         FileStreamSink prints a stack trace for every glob. The setting that avoids this would let users' models read uncommitted files.
         Hive warns of each new Delta table, each table read by its path, and each thread. SparkStringUtils warns of any wide plan.
     -#}
@@ -45,8 +32,10 @@
         'org.apache.spark.util.SparkStringUtils',
         'org.apache.spark.sql.catalyst.util.SparkStringUtils',
     ] -%}
-    (
-        select logger, 'resequencer.level.' || logger as property
+    {%- set query -%}
+        select java_method('org.apache.logging.log4j.core.config.Configurator', 'setLevel', logger, {{ level }}) as done
         from values ('{{ loggers | join("'), ('") }}') as loggers (logger)
-    )
+        where endswith(java_method('java.lang.System', 'getProperty', 'sun.java.command'), 'pyspark-shell')
+    {%- endset -%}
+    {%- do query_or_none(query) -%}
 {%- endmacro %}

@@ -6,8 +6,11 @@ from types import SimpleNamespace
 import pytest
 from dbt_common.exceptions import CompilationError
 from pyspark.sql import SparkSession
+from tests.support.project import spark_settings
+from tests.support.warm_spark import spark_warnings
 
 LOGGER = "org.apache.spark.sql.hive.HiveExternalCatalog"
+SCRIPTS = "spark.sql.scripting.enabled"
 
 
 @pytest.mark.integration
@@ -17,25 +20,27 @@ LOGGER = "org.apache.spark.sql.hive.HiveExternalCatalog"
 )
 def test_the_levels_are_restored(call_macro, ending, arguments):
     cache = {"view_settings": [], "is_starting": True}
-    stock = dict.fromkeys(["log_batch", "restore_spark_conf", "drop_landing_tables"], str) | {
+    stock = dict.fromkeys(["log_batch", "drop_landing_tables"], str) | {
+        # SQL scripts are off by default in Spark 4.0.
+        "restore_spark_conf": lambda: SparkSession.active().conf.set(SCRIPTS, "false"),
         "adapter": SimpleNamespace(type=lambda: "spark"),
         "target": {"type": "spark"},
         "query_or_none": lambda query: call_macro("query_or_none", query=query),
         "run_cache": lambda: cache,
         "resequencer": {"run_cache": lambda: cache},
     }
-    with call_macro.connected():
-        log4j = SparkSession.active()._jvm.org.apache.logging.log4j
-        logger, set_level = log4j.LogManager.getLogger(LOGGER), log4j.core.config.Configurator.setLevel
-        original = logger.getLevel().name()
-        set_level(LOGGER, "INFO")
+    with call_macro.connected(), spark_settings({SCRIPTS: "true"}) as spark:
+        logger = spark._jvm.org.slf4j.LoggerFactory.getLogger(LOGGER)
         try:
-            # The first run was interrupted.
-            for _ in range(2):
-                call_macro("mute_false_warnings", context=stock)
-            assert logger.getLevel().name() == "ERROR"
-            with suppress(CompilationError):
-                call_macro(ending, context=stock, **arguments)
-            assert logger.getLevel().name() == "INFO"
+            with spark_warnings():
+                # The first run was interrupted.
+                for _ in range(2):
+                    call_macro("mute_false_warnings", context=stock)
+                assert logger.isErrorEnabled()
+                assert not logger.isWarnEnabled()
+                with suppress(CompilationError):
+                    call_macro(ending, context=stock, **arguments)
+                assert logger.isWarnEnabled()
+                assert not logger.isInfoEnabled()
         finally:
-            set_level(LOGGER, original)
+            spark._jvm.org.apache.logging.log4j.core.config.Configurator.reconfigure()
