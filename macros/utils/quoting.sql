@@ -1,23 +1,6 @@
-{% macro sql_text(value) -%}
-    {#- A Spark SQL literal for any text. Nothing in the text is ever executed. The value none gives null. -#}
-    {%- if value is none -%}
-        {%- do return('cast(null as string)') -%}
-    {%- endif -%}
-    {#- Spark replaces ${name} with a setting or an environment variable, even inside a literal. dbt-fabricspark removes /* … */. -#}
-    {%- set escaped = (value | string).replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') -%}
-    {%- do return("'" ~ (escaped.replace('/*', '/\\*') if target.type == 'fabricspark' else escaped) ~ "'") -%}
-{%- endmacro %}
-
 {% macro sql_texts(values) -%}
     {#- Texts as a list of SQL literals in parentheses, for `in`. -#}
-    {%- set literals = [] -%}
-    {%- for value in values -%}{%- do literals.append(sql_text(value)) -%}{%- endfor -%}
-    {%- do return('(' ~ literals | join(', ') ~ ')') -%}
-{%- endmacro %}
-
-{% macro quoted_name(name) -%}
-    {#- Quotes any name for Spark SQL. -#}
-    {%- do return('`' ~ name.replace('`', '``') ~ '`') -%}
+    {%- do return('(' ~ text_literals(values) ~ ')') -%}
 {%- endmacro %}
 
 {% macro string_literal_pattern() -%}

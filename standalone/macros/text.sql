@@ -1,10 +1,15 @@
-{% macro text_literal(text) -%}
-    {#- Spark would substitute ${name} even within quotes. -#}
-    {%- do return("'" ~ text.replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') ~ "'") -%}
+{% macro sql_text(value) -%}
+    {#- A Spark SQL literal for any text. Nothing in the text is ever executed. The value none gives null. -#}
+    {%- if value is none -%}
+        {%- do return('cast(null as string)') -%}
+    {%- endif -%}
+    {#- Spark replaces ${name} with a setting or an environment variable, even inside a literal. dbt-fabricspark removes /* … */. -#}
+    {%- set escaped = (value | string).replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') -%}
+    {%- do return("'" ~ (escaped.replace('/*', '/\\*') if target.type == 'fabricspark' else escaped) ~ "'") -%}
 {%- endmacro %}
 
 {% macro text_literals(texts) -%}
-    {% for text in texts %}{{ resequencer.text_literal(text) }}{{ ', ' if not loop.last }}{% endfor %}
+    {% for text in texts %}{{ resequencer.sql_text(text) }}{{ ', ' if not loop.last }}{% endfor %}
 {%- endmacro %}
 
 {% macro pattern_of_text(text) -%}
@@ -14,14 +19,15 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro backquoted(name) -%}
+{% macro quoted_name(name) -%}
+    {#- Quotes any name for Spark SQL. -#}
     {%- do return('`' ~ name.replace('`', '``') ~ '`') -%}
 {%- endmacro %}
 
 {% macro struct_of(fields) -%}
     {#- SQL for a struct of {name: SQL}. -#}
     struct({% for name, sql in fields.items() -%}
-        {%- set alias = resequencer.backquoted(name) -%}
+        {%- set alias = resequencer.quoted_name(name) -%}
         {{ sql }}{{ ' as ' ~ alias if sql not in [alias, 'own.' ~ alias] }}{{ ', ' if not loop.last }}
     {%- endfor %})
 {%- endmacro %}
@@ -29,6 +35,6 @@
 {% macro names_where(conditions) -%}
     {#- SQL for an array of the names whose condition is true, from {name: SQL}. -#}
     filter(array(
-        {%- for name in conditions %}if({{ conditions[name] }}, {{ resequencer.text_literal(name) }}, null), {% endfor -%}
+        {%- for name in conditions %}if({{ conditions[name] }}, {{ resequencer.sql_text(name) }}, null), {% endfor -%}
     string(null)), _name -> _name is not null)
 {%- endmacro %}

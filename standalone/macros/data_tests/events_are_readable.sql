@@ -10,11 +10,11 @@ with counted as (
     from {{ model }}
     lateral view outer explode(if(is_deleted, array(), transform(absent_columns || array(''), name -> (true as is_absent, name as text)) || array(
         {%- for name in types if types[name] == 'timestamp' and name not in may_be_in_1970 %}
-        {%- set us = 'unix_micros(' ~ resequencer.backquoted(name) ~ ')' %}
+        {%- set us = 'unix_micros(' ~ resequencer.quoted_name(name) ~ ')' %}
         -- A time with the wrong unit has a fraction of a second. Real times of those months rarely do.
         (false as is_absent, if(
             {{ us }} between 1 and {{ resequencer.microseconds_of_duration('120d') }} and {{ us }} % 1000000 <> 0,
-            {{ resequencer.text_literal('A time of ' ~ name ~ ' falls into early 1970.') }}, null
+            {{ resequencer.sql_text('A time of ' ~ name ~ ' falls into early 1970.') }}, null
         ) as text),
         {%- endfor %}
         (false as is_absent, regexp_replace(read_error, '(?s): .*', '.') as text)

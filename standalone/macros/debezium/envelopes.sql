@@ -65,7 +65,7 @@
         end as op, flat as fields))
         {#- An update of the key ends the old key. The sum is null if `before` lacks a part of it. #}
         when op = 'u' and before is not null and 0 < 0
-            {%- for name in events.key %} + int(before[{{ resequencer.text_literal(name) }}] <> after[{{ resequencer.text_literal(name) }}]){% endfor %}
+            {%- for name in events.key %} + int(before[{{ resequencer.sql_text(name) }}] <> after[{{ resequencer.sql_text(name) }}]){% endfor %}
             then array(('d' as op, before as fields), (op, after as fields))
         else array((op, if(op = 'd', before, after) as fields))
     end) changes as _op, _fields
@@ -94,7 +94,7 @@
             contains(_text, 'Decimal"'), {{ resequencer._with_marked_numbers('_text', numbers) }},
             {#- A search is cheaper than the pattern, and mostly shows that a few decimals are text already. #}
             if({% for column in decimals if decimals | length < 5 -%}
-                contains(_text, {{ resequencer.text_literal('"' ~ column.name ~ '":"') }}){{ ' and ' if not loop.last }}
+                contains(_text, {{ resequencer.sql_text('"' ~ column.name ~ '":"') }}){{ ' and ' if not loop.last }}
             {%- else %}false{% endfor %}, _text, {{ resequencer._with_marked_numbers('_text', decimals) }})
         ) as _event,
         _load_value{{ ', _order' if order }}
@@ -113,7 +113,7 @@
     {%- set names = [] -%}
     {%- for column in columns -%}{%- do names.append(resequencer.pattern_of_text(column.name)) -%}{%- endfor -%}
     {%- if names -%}
-        regexp_replace({{ json }}, {{ resequencer.text_literal('"(' ~ names | join('|') ~ ')" *: *(-?[0-9][-+.eE0-9]*)') }}, '"$1":"$2 "')
+        regexp_replace({{ json }}, {{ resequencer.sql_text('"(' ~ names | join('|') ~ ')" *: *(-?[0-9][-+.eE0-9]*)') }}, '"$1":"$2 "')
     {%- else -%}
         {{ json }}
     {%- endif -%}

@@ -44,8 +44,8 @@
         select to_json(struct(
             count(*) as event_count,
             coalesce(min(_fault){% for name in events.key %}, min(if(
-                {{ resequencer.backquoted(name) }} is null and _op <> 't',
-                {{ resequencer.text_literal(resequencer.unreadable_key_error(name)) }} || left(to_json(_fields), 1000), null
+                {{ resequencer.quoted_name(name) }} is null and _op <> 't',
+                {{ resequencer.sql_text(resequencer.unreadable_key_error(name)) }} || left(to_json(_fields), 1000), null
             )){% endfor %}) as fault,
             max(_table <> '') as names_table,
             max(contains(_table, '.')) as names_schema,
@@ -62,7 +62,7 @@
 {%- endmacro %}
 
 {% macro _sample_of_column(column) -%}
-    {%- set value, text = resequencer.backquoted(column.name), '_sent[' ~ resequencer.text_literal(column.name) ~ ']' -%}
+    {%- set value, text = resequencer.quoted_name(column.name), '_sent[' ~ resequencer.sql_text(column.name) ~ ']' -%}
     struct(
         2 * count({{ value }}) < count({{ text }}) as is_unreadable,
         to_json(array(min(if({{ value }} is null, left(rtrim({{ text }}), 40), null)))) as example,
@@ -81,7 +81,7 @@
     {%- set name, type = column.name, events.types[column.name] -%}
     {%- if name not in fields -%}
         {#- The column may have been added after the sample. -#}
-        {%- if not resequencer._tables_of_events(events, 'where map_contains_key(_fields, ' ~ resequencer.text_literal(name) ~ ') limit 1') -%}
+        {%- if not resequencer._tables_of_events(events, 'where map_contains_key(_fields, ' ~ resequencer.sql_text(name) ~ ') limit 1') -%}
             {%- set others = fields | reject('in', events.types) | list -%}
             {%- do resequencer.warn_of_input('The column ' ~ name ~ ' is in no event. Fix: check its spelling and case. The events also have ' ~ others[:20] ~ '.') -%}
         {%- endif -%}

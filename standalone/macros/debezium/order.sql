@@ -53,7 +53,7 @@
         inline() makes every reader ask for all columns. The readers then share one shuffle, and the JSON is parsed once.
     -#}
     {%- set key -%}
-        if(_fault is not null, raise_error(_fault), array({% for name in asked.key %}_fields[{{ resequencer.text_literal(name) }}]{{ ', ' if not loop.last }}{% endfor %}))
+        if(_fault is not null, raise_error(_fault), array({% for name in asked.key %}_fields[{{ resequencer.sql_text(name) }}]{{ ', ' if not loop.last }}{% endfor %}))
     {%- endset -%}
     select inline(array(struct(*))) from (
         {%- if asked.needs_all_events or stored.is_upgrade %}

@@ -5,7 +5,7 @@
         {%- do patterns.append('(.*[.])?' ~ resequencer._table_pattern(table)) -%}
         {%- if '.' in table -%}{%- do patterns.append(resequencer._table_pattern(table.split('.') | last)) -%}{%- endif -%}
     {%- endfor -%}
-    {{ name }} rlike {{ resequencer.text_literal('^(' ~ (patterns | join('|') or '.*') ~ ')$') }}
+    {{ name }} rlike {{ resequencer.sql_text('^(' ~ (patterns | join('|') or '.*') ~ ')$') }}
 {%- endmacro %}
 
 {% macro may_be_of_table(event, tables) -%}

@@ -6,7 +6,7 @@
     {%- set groups, values, of_arrays = {}, {}, [] -%}
     {%- for column in events.columns if column.is_array -%}{%- do of_arrays.append(resequencer._decoder_of(column)) -%}{%- endfor -%}
     {%- for column in events.columns -%}
-        {%- set text, decoder = '_sent[' ~ resequencer.text_literal(column.name) ~ ']', resequencer._decoder_of(column) -%}
+        {%- set text, decoder = '_sent[' ~ resequencer.sql_text(column.name) ~ ']', resequencer._decoder_of(column) -%}
         {%- set items = 'from_json(' ~ text ~ ", 'array<string>')" -%}
         {%- set group = '_' ~ decoder ~ 's' -%}
         {%- set decoded = group ~ '[' ~ groups.get(group, []) | length ~ ']' ~ ('[0]' if decoder in of_arrays and not column.is_array else '')
@@ -20,11 +20,11 @@
                 {{ resequencer._typed_value(decoded, column, events) }}
             {%- endif -%}
         {%- endset -%}
-        {%- set error = 'raise_error(' ~ resequencer.text_literal(resequencer.unreadable_key_error(column.name)) ~ " || left(nvl(to_json(_fields), ''), 1000))" -%}
+        {%- set error = 'raise_error(' ~ resequencer.sql_text(resequencer.unreadable_key_error(column.name)) ~ " || left(nvl(to_json(_fields), ''), 1000))" -%}
         {%- do values.update({column.name: 'coalesce(' ~ value ~ ", if(_op = 't', null, " ~ error ~ '))' if stops and column.name in events.key else value}) -%}
     {%- endfor -%}
     {%- set field = 'name string, parameters struct<scale string>' -%}
-    select {% for name in values %}{{ values[name] }} as {{ resequencer.backquoted(name) }}, {% endfor %}*
+    select {% for name in values %}{{ values[name] }} as {{ resequencer.quoted_name(name) }}, {% endfor %}*
     from (
         select *
             {%- for group, columns in groups.items() %},
@@ -55,7 +55,7 @@
         nullif(concat_ws('; ', transform(array(
             {%- for column in events.columns -%}
             {{ 'null' if column.kind == 'string' and not column.is_array
-                else 'nvl2(' ~ resequencer.backquoted(column.name) ~ ', null, ' ~ resequencer.text_literal(events.types[column.name]) ~ ')' }}
+                else 'nvl2(' ~ resequencer.quoted_name(column.name) ~ ', null, ' ~ resequencer.sql_text(events.types[column.name]) ~ ')' }}
             {{- ', ' if not loop.last }}
             {%- endfor -%}
         ), (_type, _at) -> _names[_at] || ' cannot be read as ' || _type || ': ' || left(rtrim(_sent[_names[_at]]), 200))), '')
@@ -69,7 +69,7 @@
 {%- endmacro %}
 
 {% macro _is_placeholder(text, events) -%}
-    {%- set word = resequencer.text_literal(events.settings.placeholder) -%}
+    {%- set word = resequencer.sql_text(events.settings.placeholder) -%}
     {%- set has_arrays = events.columns | selectattr('is_array') | list -%}
     ({{ 'if(startswith(' ~ text ~ ", '['), regexp_replace(" ~ text ~ ", '[^!-~]', ''), " ~ text ~ ')' if has_arrays else text }} in (
         {{ word }}, to_json(map({{ word }}, {{ word }}))
@@ -94,7 +94,7 @@
     {%- set decoder = {'number': resequencer.decoded_numbers, 'instant': resequencer.decoded_instants, 'time': resequencer.decoded_times}[name] -%}
     {%- set listed -%}
         array({% for column in columns -%}
-            array({{ resequencer.text_literal(column.name) }}, {{ column.encoding }}{{ ", '" ~ column.scale ~ "'" if column.scale is not none }})
+            array({{ resequencer.sql_text(column.name) }}, {{ column.encoding }}{{ ", '" ~ column.scale ~ "'" if column.scale is not none }})
             {{- ', ' if not loop.last }}
         {%- endfor %})
     {%- endset -%}

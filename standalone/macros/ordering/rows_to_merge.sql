@@ -24,7 +24,7 @@
 {% macro _changed_sequences(relation, rule, compared, prefix, row_key) -%}
     {#- Compares the input with the model. Unlike a cursor, that misses no row that lands late. -#}
     {%- set columns = [] -%}
-    {%- for name in compared -%}{%- do columns.append(resequencer.backquoted(name)) -%}{%- endfor -%}
+    {%- for name in compared -%}{%- do columns.append(resequencer.quoted_name(name)) -%}{%- endfor -%}
     {%- set lost = 'The input of ' ~ model.name ~ ' no longer gives a stored ' ~ row_key ~ ', and a merge cannot delete it.'
         ~ ' Fix: restore a lost row, delete its sequence from the model, or use --full-refresh. The row: ' -%}
     select distinct _sequence as _changed_key
@@ -50,7 +50,7 @@
     group by _sequence, first_key
     having case
         when count_if(stored_copy = 0) < greatest(max(stored_copy), count_if(stored_copy > 0))
-            then raise_error({{ resequencer.text_literal(lost) }} || first_key)
+            then raise_error({{ resequencer.sql_text(lost) }} || first_key)
         -- Release 0.5.0 has judged the spellings of a collated sequence apart, and no checksum shows that.
         else sum(_row_checksum) <> 0 or max(is_held) or {{ resequencer.is_collated('_sequence') }}
     end

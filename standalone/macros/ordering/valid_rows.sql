@@ -19,7 +19,7 @@
         fault is not null and (select count(*) = 0 from ({{ resequencer._faults_of_rows(relation, rule) }} where fault is null limit 1)),
         raise_error('No row of the input is valid. Fix: ' || case fault
             {%- for fault, fix in resequencer._fixes_of_faults(rule).items() %}
-            when '{{ fault }}' then {{ resequencer.text_literal(fix) }}
+            when '{{ fault }}' then {{ resequencer.sql_text(fix) }}
             {%- endfor %}
         end),
         false

@@ -4,7 +4,7 @@
     {%- do resequencer.check_argument(is_valid, 'columns', columns, "a list such as ['email'], or a mapping such as {'tier': 'upper(body)'}") -%}
     {%- set named = {} -%}
     {%- for name in columns -%}
-        {%- do named.update({name: columns[name] if columns is mapping else resequencer.backquoted(name)}) -%}
+        {%- do named.update({name: columns[name] if columns is mapping else resequencer.quoted_name(name)}) -%}
     {%- endfor -%}
     {%- do return(named) -%}
 {%- endmacro %}
@@ -48,8 +48,8 @@
 {% macro keeps_earlier_value(name, asked) -%}
     {#- SQL over a version: whether it leaves this column as it was. It is empty if no version can. -#}
     {%- do return([
-        'own.' ~ resequencer.backquoted(name) ~ ' is null' if name in asked.filled,
-        'own.' ~ resequencer.backquoted('_unchanged_' ~ name) if name in asked.unchanged_when,
+        'own.' ~ resequencer.quoted_name(name) ~ ' is null' if name in asked.filled,
+        'own.' ~ resequencer.quoted_name('_unchanged_' ~ name) if name in asked.unchanged_when,
     ] | select | join(' or ')) -%}
 {%- endmacro %}
 

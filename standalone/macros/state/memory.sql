@@ -11,11 +11,11 @@
         {%- set flag = '_unchanged_' ~ name -%}
         {%- set is_source = 'version_number = ' ~ resequencer.source_version_number(name, asked, 'whole') -%}
         {%- if name in asked.filled -%}
-            {%- do kept.update({name: 'own.' ~ resequencer.backquoted(name) ~ ' is null'}) -%}
+            {%- do kept.update({name: 'own.' ~ resequencer.quoted_name(name) ~ ' is null'}) -%}
             {%- do sources.update({name: is_source}) -%}
         {%- endif -%}
         {%- if name in asked.unchanged_when -%}
-            {%- do kept.update({flag: 'own.' ~ resequencer.backquoted(flag)}) -%}
+            {%- do kept.update({flag: 'own.' ~ resequencer.quoted_name(flag)}) -%}
             {%- do sources.update({flag: is_source}) -%}
         {%- endif -%}
     {%- endfor -%}
@@ -79,15 +79,15 @@
     {% endif -%}
     case
         {%- for name in asked.key %}
-        when row_key.{{ resequencer.backquoted(name) }} is null then raise_error({{ resequencer.text_literal(resequencer.null_key_error(name)) }})
+        when row_key.{{ resequencer.quoted_name(name) }} is null then raise_error({{ resequencer.sql_text(resequencer.null_key_error(name)) }})
         {%- if not asked.columns %}
-        when state.{{ resequencer.backquoted(name) }} <> row_key.{{ resequencer.backquoted(name) }}
+        when state.{{ resequencer.quoted_name(name) }} <> row_key.{{ resequencer.quoted_name(name) }}
             then raise_error('A key is text, but not UTF-8. Fix: give the argument columns, because the input is no table or view.')
         {%- endif %}
         {%- endfor %}
         {%- if asked.is_history %}
         when is_current and version_number < extra.of_key.stored_count
-            then raise_error({{ resequencer.text_literal(shorter) }} || to_json(row_key))
+            then raise_error({{ resequencer.sql_text(shorter) }} || to_json(row_key))
         {%- endif %}
         else extra.of_key.checksum
     end as _checksum,

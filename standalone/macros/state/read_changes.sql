@@ -50,7 +50,7 @@
 {%- endmacro %}
 
 {% macro _stored_truncates(example, stored) -%}
-    {%- set lists = resequencer.text_literal('[' ~ stored.truncates | unique | join(',') ~ ']') -%}
+    {%- set lists = resequencer.sql_text('[' ~ stored.truncates | unique | join(',') ~ ']') -%}
     array_distinct(flatten({{ resequencer.from_exact_json(lists, 'array(array(' ~ example ~ '))') }}))
 {%- endmacro %}
 

@@ -26,7 +26,7 @@
 
     {%- set named, columns = resequencer.named_columns(chosen), {} -%}
     {%- set other_keys = asked.key | reject('in', named) | list -%}
-    {%- for name in other_keys -%}{%- do columns.update({name: resequencer.backquoted(name)}) -%}{%- endfor -%}
+    {%- for name in other_keys -%}{%- do columns.update({name: resequencer.quoted_name(name)}) -%}{%- endfor -%}
     {%- for name in named if name | lower not in other_keys | map('lower') | list -%}{%- do columns.update({name: named[name]}) -%}{%- endfor -%}
     {%- do return(columns) -%}
 {%- endmacro %}

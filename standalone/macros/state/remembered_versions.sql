@@ -131,7 +131,7 @@
             -- The input replaces the rows of release 0.5.0, if it still has the key's oldest change.
             when is_stored and has_oldest then false
             {%- if asked.is_history %}
-            when not has_oldest then if(has_changed or not is_deleted, raise_error({{ resequencer.text_literal(lost) }}), false)
+            when not has_oldest then if(has_changed or not is_deleted, raise_error({{ resequencer.sql_text(lost) }}), false)
             {%- endif %}
             {%- endif %}
             else true
@@ -144,9 +144,9 @@
     {#- Unpacks each stored row into its remembered versions (with_memory). `one` is null for an input row. -#}
     {%- set has_contents, own = asked.track or (sender and not asked.is_history), {} -%}
     {%- for name in asked.own -%}
-        {%- set field, type = resequencer.backquoted(name), stored.types.get(name, '') -%}
+        {%- set field, type = resequencer.quoted_name(name), stored.types.get(name, '') -%}
         {%- set is_kept -%}
-            array_contains(one.kept, {{ resequencer.text_literal(name) }}) or not array_contains(one.supplies, {{ resequencer.text_literal(name) }})
+            array_contains(one.kept, {{ resequencer.sql_text(name) }}) or not array_contains(one.supplies, {{ resequencer.sql_text(name) }})
         {%- endset -%}
         {%- set value -%}
             {%- if has_contents -%}
@@ -215,7 +215,7 @@
 
 {% macro _digest(asked, stored) -%}
     {%- set ignored, fields = resequencer._ignored_columns(asked, stored), {} -%}
-    {%- for name in asked.own if name not in ignored -%}{%- do fields.update({name: 'own.' ~ resequencer.backquoted(name)}) -%}{%- endfor -%}
+    {%- for name in asked.own if name not in ignored -%}{%- do fields.update({name: 'own.' ~ resequencer.quoted_name(name)}) -%}{%- endfor -%}
     {%- if ignored and not asked.own and modules.re.fullmatch('\\w+', ignored[0]) -%}
         xxhash64(regexp_replace({{ resequencer.exact_json('own') }}, '(?i)"{{ ignored[0] }}":[^,}]*', ''))
     {%- else -%}

@@ -63,15 +63,15 @@
     {#- A column that a version leaves as it was has its newest value since the last delete. `_3` has the sent value of column 3 in an array, and `_3k` the kept one. -#}
     {%- set values, unknown, newest = {}, {}, {} -%}
     {%- for name in asked.columns -%}
-        {%- set value, is_kept = 'own.' ~ resequencer.backquoted(name), resequencer.keeps_earlier_value(name, asked) -%}
+        {%- set value, is_kept = 'own.' ~ resequencer.quoted_name(name), resequencer.keeps_earlier_value(name, asked) -%}
         {%- set alias = '_' ~ loop.index -%}
         {%- if name in asked.key -%}
-            {%- do values.update({name: 'row_key.' ~ resequencer.backquoted(name)}) -%}
+            {%- do values.update({name: 'row_key.' ~ resequencer.quoted_name(name)}) -%}
         {%- elif is_kept -%}
             {%- do newest.update({alias: 'if(' ~ is_kept ~ ', null, array(' ~ value ~ '))'}) -%}
             {%- do values.update({name: 'get(nvl(' ~ alias ~ ', ' ~ alias ~ 'k), 0)'}) -%}
             {%- if name in asked.unchanged_when -%}
-                {%- set and_is_flagged = ' and own.' ~ resequencer.backquoted('_unchanged_' ~ name) if name in asked.filled else '' -%}
+                {%- set and_is_flagged = ' and own.' ~ resequencer.quoted_name('_unchanged_' ~ name) if name in asked.filled else '' -%}
                 {%- do unknown.update({name: 'not size(' ~ alias ~ 'k) <=> 1' ~ and_is_flagged}) -%}
             {%- endif -%}
         {%- else -%}
@@ -90,7 +90,7 @@
 {%- endmacro %}
 
 {% macro _tracked_periods(states, track, in_order) -%}
-    {%- set tracked -%}struct(is_deleted{% for name in track %}, state.{{ resequencer.backquoted(name) }}{% endfor %}){%- endset -%}
+    {%- set tracked -%}struct(is_deleted{% for name in track %}, state.{{ resequencer.quoted_name(name) }}{% endfor %}){%- endset -%}
     -- Neighbours with equal tracked values are one period. It has the start of the first and the values of the last.
     select * from (
         select

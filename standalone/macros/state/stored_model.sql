@@ -55,7 +55,7 @@
 
 {% macro stored_column(name, stored) -%}
     {#- SQL for a column of the model, or null if the model lacks it. -#}
-    {%- do return(resequencer.backquoted(name) if name | lower in stored.types | map('lower') | list else 'null') -%}
+    {%- do return(resequencer.quoted_name(name) if name | lower in stored.types | map('lower') | list else 'null') -%}
 {%- endmacro %}
 
 {% macro _add_earlier_runs(stored, asked) -%}
