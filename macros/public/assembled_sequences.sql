@@ -3,8 +3,8 @@
 {%- endmacro %}
 
 {% macro _assembled_sequences(ruleset) -%}
-    {%- set group, definition = ruleset_order(ruleset), definition_hash(ruleset) -%}
-    {%- do check_state_model(['sequence_id', 'epoch'], [definition], ['bodies', 'message_count', 'is_complete', 'closed_at', 'batch_id', '_versions', '_closure']) -%}
+    {%- set group, definitions = ruleset_order(ruleset), accepted_hashes(ruleset) -%}
+    {%- do check_state_model(['sequence_id', 'epoch'], definitions, ['bodies', 'message_count', 'is_complete', 'closed_at', 'batch_id', '_versions', '_closure']) -%}
     {%- set unread = new_batches(ref('resequencer', 'resequencer__released')) -%}
     with in_ledger as (
         select * except (is_truncate, is_deleted, valid_from, own), own.body from ({{ ledger_versions(group, {'body': 'body'}) }})
@@ -62,7 +62,7 @@
         batch_id,
         messages.version as _versions,
         _closure,
-        {{ definition }} as _definition
+        {{ definitions[-1] }} as _definition
     from closed
     left join collected using (sequence_id, epoch)
 {%- endmacro %}

@@ -18,17 +18,17 @@
     {%- endif -%}
 
     {%- set later, definitions, own = existing | select('in', added) | list + new, [], {} -%}
-    {%- for count in range(later | length + 1) -%}{%- do definitions.append(_definition(ruleset, asked, later[count:])) -%}{%- endfor -%}
+    {%- for count in range(later | length + 1) -%}{%- do definitions.extend(_definitions(ruleset, asked, later[count:])) -%}{%- endfor -%}
     {%- for name in first -%}{%- do own.update({name: 'own.' ~ quoted_name(name)}) -%}{%- endfor -%}
     {%- do return({'own': struct_of(own), 'added': added, 'existing': existing, 'definitions': definitions}) -%}
 {%- endmacro %}
 
-{% macro _definition(ruleset, asked, without) -%}
-    {#- The hash of the arguments without some columns. Stored rows have it, so its parts and their order must stay. -#}
+{% macro _definitions(ruleset, asked, without) -%}
+    {#- The hashes of the arguments without some columns. Stored rows have them, so their parts and their order must stay. -#}
     {%- set columns = dict(asked.columns.items() | rejectattr(0, 'in', without)) -%}
     {%- set filled = asked.filled | reject('in', without) | list if asked.filled | select('in', without) | list else asked.filled -%}
     {%- set more = ([asked.changed_at] if asked.is_history else []) + asked.unchanged_when.items() | rejectattr(0, 'in', without) | list -%}
-    {%- do return(definition_hash(ruleset, columns, asked.deleted_when, filled, *more)) -%}
+    {%- do return(accepted_hashes(ruleset, columns, asked.deleted_when, filled, *more)) -%}
 {%- endmacro %}
 
 {% macro stored_versions(asked, layout) -%}

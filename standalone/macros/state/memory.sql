@@ -91,7 +91,7 @@
         {%- endif %}
         else extra.of_key.checksum
     end as _checksum,
-    {{ stored.definition }} as _definition,
+    {{ stored.definitions[-1] }} as _definition,
     '[' || array_join(memory, ',') || ']' as _remembered,
     to_json(struct(
         {%- if asked.truncated_when %}

@@ -8,7 +8,7 @@
         The facts about an incremental model that its next query needs as constants:
           remembers     whether the result has the columns for the next run
           types         the stored columns. It is empty in a first run
-          definition    a hash of the arguments that must not change
+          definitions   the accepted_hashes of the arguments that must not change
           reading       a hash of the other arguments. If it changes, the whole input is read again
           cursor        the newest load that was read with these arguments
           is_unread     the condition for the input rows to read
@@ -19,7 +19,7 @@
     -#}
     {%- set stored = {
         'remembers': resequencer.is_incremental_model() or resequencer.is_incremental_run(),
-        'definition': resequencer.definition_hash(*(sender.definition or [asked.key, asked.order_by, asked.truncated_when, asked.track])),
+        'definitions': resequencer.accepted_hashes(*(sender.definition or [asked.key, asked.order_by, asked.truncated_when, asked.track])),
         'reading': resequencer.definition_hash(
             relation | string, resequencer.shape_of_values(asked, sender), asked.loaded_at, config.get('on_schema_change') or 'ignore'
         ),
@@ -71,7 +71,7 @@
     {%- set rows = run_query(query).rows -%}
     {%- for text, definition, load, has_ties in rows -%}
         {%- set run = fromjson(text or '{}') -%}
-        {%- if definition is not none and definition | int != stored.definition -%}
+        {%- if definition is not none and definition | int not in stored.definitions -%}
             {%- do exceptions.raise_compiler_error(resequencer.changed_arguments_error()) -%}
         {%- endif -%}
         {%- if not run -%}
