@@ -80,7 +80,14 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     rows = [(1, 1, "a", 1), (1, 2, "null", 1), (1, 3, None, 1)]
     table = user.append("changes", COLUMNS, rows)
     ordered = f"select *, now() as created_at from ({call('resequence', table, **ORDER)})"
+    latest = call("latest_state", table, **STATE, loaded_at="load")
+    listed = (
+        merged_by("id")
+        + "select id, %s, note, load, is_deleted, _checksum, _definition, _remembered, _last_run, _last_load"
+    )
     user.models(
+        listed=listed % "n" + f" from ({latest})",
+        converted=listed % "n * 10 as n" + f" from ({latest})",
         ordered=merged_by("_row_key", merge_exclude_columns=["created_at"]) + ordered,
         latest=merged_by("id", incremental_predicates=["DBT_INTERNAL_DEST.id = DBT_INTERNAL_SOURCE.id"])
         + call("latest_state", table, **STATE, ignore_nulls=["note"]),
@@ -93,6 +100,7 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     user.replace("changes", COLUMNS, [rows[0], (1, 2, None, 1), rows[2]])
     errors = user.errors("run")
     assert "would get shorter" in errors.pop("tracked")
+    assert "has stored other values than the macro gave" in errors.pop("converted")
     assert errors == {}
     assert notes(user, "ordered", ", release_position") == [(1, 1, "a", 1), (1, 2, None, 2), (1, 3, None, 3)]
     assert notes(user, "latest") == [(1, 3, "a")]

@@ -49,7 +49,12 @@
 
     _versions as (
 
-        select *, is_stored and {{ resequencer._is_replaced(asked) }} as is_replaced
+        select *, case
+            when not is_stored then false
+            when {{ resequencer._is_replaced(asked) }} then true
+            {{ resequencer._stop_at_converted_values(asked, stored) }}
+            else false
+        end as is_replaced
         from _recalled
         window of_place as (partition by bucket, row_key, place)
 
@@ -174,6 +179,7 @@
         {%- endfor %}
         if(is_stored, one.is_deleted is true, is_deleted) as is_deleted,
         if(is_stored, one.digest, {{ resequencer._digest(asked, stored) }}) as digest,
+        not is_deleted and nvl(one.kept, one.supplies) is null {{ 'and one.own is null' if has_contents }} as has_values_of_row,
         {{ 'coalesce(one.notes, notes) as ' if has_contents }}notes,
         {{ resequencer.struct_of(own) if own else 'coalesce(own, ' ~ resequencer.from_exact_json('row_json', 'own') ~ ')' }} as own
     from _changed
@@ -195,6 +201,22 @@
         ) is true
     {%- else -%}
         not min(is_stored) over of_place
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _stop_at_converted_values(asked, stored) -%}
+    {#-
+        An outer select would convert a recalled value a second time, or lose a renamed one. The stored hash reveals that.
+        Other models are not checked, so that a user may update the table, as for an erasure.
+    -#}
+    {%- set own_sql = modules.re.sub('--.*', '', model.raw_code) -%}
+    {%- if modules.re.search('(?i)[*]\\s*except\\b|_remembered', own_sql) -%}
+        when has_values_of_row and shape = max(if(is_stored, null, shape)) over (partition by bucket, row_key)
+            and digest <> {{ resequencer._digest(asked, stored) }}
+        then raise_error({{ resequencer.sql_text(
+            model.name ~ ' has stored other values than the macro gave. Fix: rename, convert and leave out columns only in the argument columns.'
+            ~ ' The key: '
+        ) }} || to_json(row_key))
     {%- endif -%}
 {%- endmacro %}
 
