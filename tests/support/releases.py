@@ -15,7 +15,8 @@ from tests.support.project import ROOT, Project
 from tests.support.reporting import count_runs
 from tests.support.warm_spark import ATTACH, warm_spark
 
-FORMAT_1, FORMAT_2, RELEASE_0_3, NEWEST = "1c889d8", "10a48da", "7e7ca519", "d0ceab48"
+FORMAT_1, FORMAT_2, RELEASE_0_3, RELEASE_0_4 = "1c889d8", "10a48da", "7e7ca519", "d0ceab48"
+NEWEST = "4a1f08d4"
 # Of today's profile a release keeps only these settings. They change no result, and format 1 plans for minutes without them.
 PLANS_LESS = {
     "spark.sql.constraintPropagation.enabled", "spark.sql.optimizer.dynamicPartitionPruning.enabled",
@@ -84,6 +85,8 @@ def unpack(commit: str, folder: Path) -> Path:
     """Writes a release's code into a new folder."""
     folder.mkdir(parents=True)
     parts = ["dbt_project.yml", "profiles.yml", "macros", "models", "python", "tests/generic"]
+    if commit not in (FORMAT_1, FORMAT_2, RELEASE_0_3, RELEASE_0_4):
+        parts.append("standalone")
     archive = subprocess.run(["git", "archive", commit, *parts], cwd=ROOT, capture_output=True, check=False)
     assert archive.returncode == 0, f"This test needs the whole git history: {archive.stderr!r}"
     subprocess.run(["tar", "-x", "--exclude=*unit_tests.yml"], cwd=folder, input=archive.stdout, check=True)
