@@ -1,4 +1,4 @@
-# Start with `make run` or `make test`. `make` lists all commands.
+# Start with `make example`, `make run` or `make test`. `make` lists all commands.
 
 VENV := .venv
 BIN := $(VENV)/bin
@@ -13,7 +13,7 @@ PYTHON ?=
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help setup installed tools run follow why action test test-integration test-long lint lint-changed lint-sources lint-compiled lint-rest build classes docs report bench browser broker clean
+.PHONY: help setup installed tools example run follow why action test test-integration test-long lint lint-changed lint-sources lint-compiled lint-rest build classes docs report bench browser broker clean
 
 help: ## List the commands.
 	@awk 'BEGIN { FS = ":.*## " } /^[a-z-]+:.*## / { printf "make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -63,6 +63,11 @@ $(READY): requirements.txt pyproject.toml
 $(TOOLS_READY): $(READY) requirements-dev.txt
 	@$(call INSTALL,$(call if_moved,pytest) --require-hashes -r requirements-dev.txt)
 	@touch $@
+
+# The copy keeps Spark's tables and dbt's link to the package out of standalone/.
+example: installed ## Build the example of the macros, and print its tables.
+	@rm -rf target/example && mkdir -p target && cp -R standalone target/example
+	@cd target/example/example && "$(abspath $(BIN))/dbt" --quiet deps && "$(abspath $(BIN))/dbt" build $(value ARGS)
 
 run: installed ## Order the new messages (by default the bundled sample), check the result and print a summary.
 	@$(BIN)/resequencer run --check $(value ARGS)

@@ -28,13 +28,13 @@ def merged_by(key, **more):
 
 
 class UserProject:
-    def __init__(self, spark, root):
+    def __init__(self, spark, root, output=None):
         self.spark, self.root, self.schema = spark, root, f"user_{uuid4().hex[:12]}"
         for folder in ("models", "dbt_packages"):
             (root / folder).mkdir()
         self._install(PACKAGE)
         project = {"name": "shop", "profile": "shop", "flags": {"send_anonymous_usage_stats": False}}
-        output = {"type": "spark", "method": "session", "host": "NA", "schema": self.schema}
+        output = (output or {"type": "spark", "method": "session", "host": "NA"}) | {"schema": self.schema}
         (root / "dbt_project.yml").write_text(yaml.safe_dump(project))
         (root / "profiles.yml").write_text(yaml.safe_dump({"shop": {"outputs": {"default": output}}}))
         spark.sql(f"create schema {self.schema}")
@@ -103,7 +103,7 @@ class UserProject:
             return dbtRunner(callbacks=[self._note]).invoke([*quiet, *arguments, *folders])
 
     def _note(self, event):
-        if event.info.name in ("JinjaLogWarning", "JinjaLogInfo"):
+        if event.info.name in ("JinjaLogWarning", "JinjaLogInfo", "PrintEvent"):
             self.log.append(event.info.msg)
 
 

@@ -1,0 +1,10 @@
+name: example
+profile: example
+flags: {send_anonymous_usage_stats: false}
+
+models:
+  example:
+    +materialized: table
+    +file_format: delta
+
+on-run-end: "{{ print_results(results) }}"

@@ -1,0 +1,43 @@
+"""The example project prints the results that the manual shows."""
+
+import shutil
+import subprocess
+
+import pytest
+from tests.support.manual import ROOT, blocks, first_table, read
+from tests.support.user_project import PACKAGE
+
+
+def assert_prints_the_manual_s_tables(output):
+    def printed(model):
+        return first_table(output.split(f"\n{model}: ")[1].replace("2026-01-31 ", "").replace(":00 ", " "))
+
+    states = read("docs/state-tables.md")
+    for model, page in {
+        "ordered_events": read("README.md").split("rows of order 7")[1],
+        "customers": states.split("```sql")[1],
+        "customer_history": states.split("takes the same arguments")[1],
+    }.items():
+        wanted, found = first_table(page), printed(model)
+        assert [
+            [row[found[0].index(name)] for name in wanted[0]] for row in found if "paris" not in row
+        ] == wanted
+    assert printed("order_gaps")[1:] == [["paris", "8", "2", "3", "skipped"]]
+
+
+def test_the_example_builds(user):
+    assert blocks(read("README.md"), "sql")[0] == read("standalone/example/models/ordered_events.sql")
+    user.models(own="select 1")
+    assert [one.node.name for one in user.dbt("compile")] == ["own"], "the package includes no model"
+
+    (user.root / "models/own.sql").unlink()
+    shutil.copytree(
+        PACKAGE / "example", user.root, ignore=shutil.ignore_patterns("profiles.yml"), dirs_exist_ok=True
+    )
+    assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 3
+    assert_prints_the_manual_s_tables("\n" + "\n".join(user.log) + "\n")
+
+
+@pytest.mark.long(part="standalone")
+def test_make_example():
+    assert_prints_the_manual_s_tables(subprocess.check_output(["make", "example"], cwd=ROOT, text=True))
