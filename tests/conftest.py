@@ -90,7 +90,7 @@ class GroupScheduling(LoadScopeScheduling):
 
     def _split_scope(self, nodeid: str) -> str:
         # These share no fixture, and one worker would need over an hour for them.
-        if "::test_a_large_population" in nodeid:
+        if "::test_a_large_population" in nodeid or "test_standalone_versions.py" in nodeid:
             return nodeid
         if "::test_a_broken_formula" in nodeid:  # the mutants of a population share a control
             return nodeid.partition(": ")[0]

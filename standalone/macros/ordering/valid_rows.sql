@@ -33,7 +33,7 @@
 {% macro _fixes_of_faults(rule) -%}
     {%- do return({
         'no_arrival_time': 'give a timestamp or ISO 8601 text in the argument arrived_at, such as timestamp_millis(' ~ rule.arrived_at ~ ').',
-        'invalid_key': 'give whole numbers in the argument number, such as regexp_extract(' ~ rule.number ~ ", '[0-9]+$', 0).",
+        'invalid_key': 'give whole numbers in the argument number, such as regexp_extract(' ~ rule.number ~ ', "[0-9]+$", 0).',
         'missing_key': 'give a column that is not null or empty in the argument number.',
         'missing_sequence_id': 'give columns that are not null or empty in the argument sequence.',
         'undecodable': 'give a boolean in the argument is_last, and a positive whole number in the argument total.',

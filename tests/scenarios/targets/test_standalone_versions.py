@@ -1,12 +1,16 @@
-"""The tests of `standalone/` on other versions of Spark, without any of our Python."""
+"""The tests of `standalone/` on other versions of Spark, other adapters and dbt v2, without any of our Python."""
 
 import os
+import re
 import shutil
 import subprocess
 
 import pytest
+import yaml
 from tests.support.environments import ROOT, environment_with
-from tests.support.java import COMPILES_ONCE
+from tests.support.every_macro import write_models
+from tests.support.java import FEW_ROWS, SHORT_LIFE
+from tests.support.user_project import PACKAGE, merged_by
 
 from resequencer.setup.maven import download
 
@@ -16,9 +20,38 @@ JARS = {
     ("3.5.5", "iceberg"): ["org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.10.0"],
     ("4.2.1", "delta"): [],
 }
+ADAPTERS = {"databricks": "dbt-databricks~=1.12.0", "fabricspark": "dbt-fabricspark~=1.13.10"}
+# Later versions have no wheel, and their build downloads a binary.
+DBT_V2 = "dbt==2.0.0rc196"
+OFFLINE = {"DBT_SEND_ANONYMOUS_USAGE_STATS": "false", "DBT_DISABLE_VERSION_CHECK": "1", "DO_NOT_TRACK": "1"}
+
+pytestmark = pytest.mark.long(part="standalone")
 
 
-@pytest.mark.long(part="standalone")
+def run(*command, cwd=ROOT, **variables):
+    inherited = {
+        name: value
+        for name, value in os.environ.items()
+        if not name.startswith(("RESEQUENCER", "SPARK", "PY"))
+    }
+    done = subprocess.run(
+        command, cwd=cwd, env=inherited | OFFLINE | variables, capture_output=True, text=True
+    )
+    lines = (
+        line[:400] for line in (done.stdout + done.stderr).splitlines() if not re.match(r"E?\s+at ", line)
+    )
+    assert done.returncode == 0, "\n".join(lines)
+
+
+def run_tests(commands, *selection, java=f"{SHORT_LIFE} {FEW_ROWS}", **variables):
+    options = ["-o", "addopts=", "--confcutdir", "tests/standalone", "--tb=short", "--show-capture=no"]
+    run(commands / "pytest", *options, "--disable-warnings", *selection, SPARK_SUBMIT_OPTS=java, **variables)
+
+
+def with_adapter(name):
+    return environment_with(ADAPTERS[name], "dbt-core~=1.11.0", "pyspark==4.1.3", "filelock", "pytest")
+
+
 @pytest.mark.parametrize(("version", "file_format"), JARS)
 def test_the_macros_run_on_stock_dbt_spark(tmp_path, version, file_format):
     commands = environment_with(
@@ -27,35 +60,53 @@ def test_the_macros_run_on_stock_dbt_spark(tmp_path, version, file_format):
     (ivy,) = commands.parent.glob("lib/*/site-packages/pyspark/jars/ivy-*.jar")
     if coordinates := JARS[version, file_format]:
         download(shutil.which("java"), ivy, coordinates, tmp_path, transitive=False, settings=None)
-    environment = {
-        name: value
-        for name, value in os.environ.items()
-        if not name.startswith(("RESEQUENCER", "SPARK", "PY"))
-    }
-    environment |= {
-        "RESEQUENCER_TEST_FORMAT": file_format,
-        "SPARK_SUBMIT_OPTS": COMPILES_ONCE,
-        "SPARK_DIST_CLASSPATH": f"{tmp_path}/*",
-    }
     # These tests create and merge tables. Iceberg's catalog has no views.
-    selected = "incremental" if file_format == "iceberg" else ""
-    options = [
-        "-o",
-        "addopts=",
-        "--confcutdir",
+    selection = [
         "tests/standalone",
-        "--tb=short",
-        "--show-capture=no",
         "-m",
         "not long",
         "-k",
-        selected,
+        "incremental" if file_format == "iceberg" else "",
     ]
-    done = subprocess.run(
-        [commands / "pytest", *options, "tests/standalone"],
-        cwd=ROOT,
-        env=environment,
-        capture_output=True,
-        text=True,
+    # The oldest Spark also compiles its queries, as it does for users.
+    java = {"java": SHORT_LIFE} if (version, file_format) == ("3.5.5", "delta") else {}
+    run_tests(
+        commands,
+        *selection,
+        **java,
+        RESEQUENCER_TEST_FORMAT=file_format,
+        SPARK_DIST_CLASSPATH=f"{tmp_path}/*",
     )
-    assert done.returncode == 0, "\n".join(line[:400] for line in (done.stdout + done.stderr).splitlines())
+
+
+@pytest.mark.parametrize("adapter", ADAPTERS)
+def test_the_macros_run_through_another_adapter(adapter):
+    file = "tests/standalone/on_another_adapter.py"
+    run_tests(with_adapter(adapter), file, RESEQUENCER_TEST_FORMAT="delta", RESEQUENCER_TEST_ADAPTER=adapter)
+
+
+def test_dbt_v2_compiles_the_same_sql(tmp_path):
+    def compiled(commands, root, *flags):
+        (root / "models").mkdir(parents=True)
+        (root / "macros").mkdir()
+        write_models(root, "'raw.events'", merged_by)
+        # dbt's own macro would ask the warehouse.
+        (root / "macros/first_run.sql").write_text(
+            "{% macro is_incremental() %}{{ return(false) }}{% endmacro %}"
+        )
+        output = {"type": "databricks", "host": "127.0.0.1", "http_path": "/none", "token": "none", "catalog": "main", "schema": "shop"}  # fmt: skip
+        for name, settings in {
+            "dbt_project": {"name": "shop", "profile": "shop"},
+            "packages": {"packages": [{"local": str(PACKAGE)}]},
+            "profiles": {"shop": {"target": "one", "outputs": {"one": output}}},
+        }.items():
+            (root / f"{name}.yml").write_text(yaml.safe_dump(settings))
+        for command in (["deps"], ["parse"], ["compile", "--no-introspect", *flags]):
+            run(commands / "dbt", *command, cwd=root)
+        return {
+            file.name: file.read_text().split() for file in root.glob("target/compiled/shop/models/*.sql")
+        }
+
+    wanted = compiled(with_adapter("databricks"), tmp_path / "v1", "--no-populate-cache")
+    assert len(wanted) == 6
+    assert compiled(environment_with(DBT_V2), tmp_path / "v2") == wanted

@@ -1,0 +1,86 @@
+"""Every macro through another adapter. test_standalone_versions.py runs this file in an environment with that adapter."""
+
+import os
+import sys
+from collections import Counter
+from decimal import Decimal
+
+import pytest
+from tests.support.change_events import event
+from tests.support.every_macro import TYPES, write_models
+from tests.support.user_project import UserProject, call, merged_by
+
+ADAPTER = os.environ["RESEQUENCER_TEST_ADAPTER"]
+OUTPUTS = {
+    "databricks": {"host": "127.0.0.1", "http_path": "/sql/1.0/warehouses/local", "token": "none", "catalog": "spark_catalog"},
+    "fabricspark": {"method": "session", "spark_config": {"name": "local"}},
+}  # fmt: skip
+
+
+@pytest.fixture(autouse=True)
+def only_loopback():
+    refused = []
+
+    def refuse_other_hosts(name, arguments):
+        if name in ("socket.connect", "socket.getaddrinfo"):
+            host = arguments[1][0] if name == "socket.connect" else arguments[0]
+            if host not in ("127.0.0.1", "::1", "localhost"):
+                refused.append(host)
+                raise PermissionError(f"A test must not contact {host}.")
+
+    sys.addaudithook(refuse_other_hosts)
+    yield
+    assert refused == []
+
+
+@pytest.fixture
+def user(spark, tmp_path):
+    project = UserProject(spark, tmp_path, {"type": ADAPTER, **OUTPUTS[ADAPTER]})
+    if ADAPTER == "databricks":
+        from tests.support.databricks_connection import connected_to
+
+        with connected_to(spark):
+            yield project
+    else:
+        yield project
+
+
+def config_of(key):
+    """Databricks merges into Delta by default."""
+    return (
+        f"{{{{ config(materialized='incremental', unique_key={key!r}) }}}}"
+        if ADAPTER == "databricks"
+        else merged_by(key)
+    )
+
+
+def test_every_macro_builds_twice(user):
+    def land(load, *events):
+        return user.replace("events", "value string, load int", [(one, load) for one in events])
+
+    row = dict.fromkeys(TYPES) | {"id": 1, "total": "AO7n", "body": "kept"}
+    write_models(user.root, land(1, event("u", 20, **row), event("d", 30, id=2)), config_of)
+    user.dbt("seed")
+    user.dbt("run")
+
+    user.rows("insert into {s}.order_events values ('paris', 8, 2, timestamp '2026-01-31 12:32:00')")
+    user.rows(
+        "insert overwrite {s}.changes values (1, 20, 'U', 'silver'), (2, 20, 'I', 'basic'), (3, 50, 'I', 'new')"
+    )
+    unchanged = row | {"total": "A+g=", "body": "__debezium_unavailable_value"}
+    land(2, event("u", 40, **unchanged), event("c", 10, **row | {"id": 2}))
+    results = user.dbt("build", "--exclude-resource-type", "seed")
+    assert Counter(one.status for one in results) == {"success": 6, "pass": 7}
+    for query, rows in {
+        "select version, release_position from {s}.ordered_events where order_id = 8": [(1, 1), (2, 2), (4, 3)],
+        "select order_id, range_start, range_end from {s}.order_gaps": [(8, 3, 3)],
+        "select order_id, released_count from {s}.order_status": [(7, 3), (8, 3)],
+        "select id, tier, is_deleted from {s}.customers": [(1, "gold", False), (2, "basic", True), (3, "new", False)],
+        "select valid_from, valid_to, tier from {s}.history where id = 1": [(10, 20, "basic"), (20, 30, "silver"), (30, None, "gold")],
+        "select id, total, body from {s}.mirror where not is_deleted": [(1, Decimal(10), "kept")],
+    }.items():  # fmt: skip
+        assert user.rows(f"{query} order by 1") == rows
+
+    harmful = merged_by("id", not_matched_by_source_action="delete")
+    user.models(customers=harmful + call("latest_state", "ref('changes')", key="id", order_by="lsn"))
+    assert "The config not_matched_by_source_action" in user.refusal("run", "--select", "customers")

@@ -1,0 +1,35 @@
+"""The example project with a model for each further macro, for tests of other adapters and engines."""
+
+import shutil
+
+from tests.support.change_events import debezium
+from tests.support.manual import blocks, read
+from tests.support.user_project import PACKAGE, call
+
+TYPES = {"id": "int", "total": "numeric(12,2)", "body": "text", "seen": "timestamptz", "opens": "time(3)", "tags": "text[]", "photo": "bytea"}  # fmt: skip
+STATE_TESTS = """
+  - name: history
+    data_tests: [resequencer.contiguous_periods: {arguments: {sequence_columns: [id]}}]
+  - name: mirror
+    data_tests: [resequencer.events_are_readable]
+"""
+
+
+def write_models(root, events, config_of):
+    """`events` is Jinja for a table of Debezium's events. `config_of` gives a model's config from its unique key."""
+    shutil.copytree(PACKAGE / "example/seeds", root / "seeds")
+    ordered = read("standalone/example/models/ordered_events.sql")
+    table = "{{ config(materialized='table', file_format='delta') }}"
+    state = {"key": "id", "order_by": "lsn", "columns": ["tier"], "deleted_when": "op = 'D'"}
+    models = {
+        "ordered_events": config_of("_row_key") + ordered,
+        "order_gaps": table + ordered.replace(".resequence(", ".missing_numbers("),
+        "order_status": ordered.replace(".resequence(", ".sequence_status("),
+        "customers": config_of("id") + call("latest_state", "ref('changes')", **state),
+        "history": config_of(["id", "version_number"]) + call("state_history", "ref('changes')", **state),
+        "mirror": config_of("id")
+        + call("latest_state", debezium(events, "shop.notes*", "id", TYPES), loaded_at="load"),
+    }
+    for name, text in models.items():
+        (root / f"models/{name}.sql").write_text(text)
+    (root / "models/tests.yml").write_text(blocks(read("docs/resequence.md"), "yaml")[0] + STATE_TESTS)
