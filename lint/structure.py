@@ -207,6 +207,8 @@ class Project:
             for caller in self.macros.values()
             for name in sorted(caller.names & self.macros.keys())
             if self.macros[name].folder != caller.folder
+            # The standalone macros run in users' models, where this name means dbt's own macro.
+            and (caller.folder, name) != ("standalone", "run_query")
         ]
 
     @cached_property

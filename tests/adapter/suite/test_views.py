@@ -30,7 +30,8 @@ class TestViewsThatStandAreLeft:
     @pytest.fixture(scope="class", autouse=True)
     def macros_of_the_package(self, project):
         package = Path(project.project_root, "dbt_packages/resequencer")
-        shutil.copytree(Path(__file__).parents[3] / "macros", package / "macros")
+        for folder in ("macros", "standalone/macros"):
+            shutil.copytree(Path(__file__).parents[3] / folder, package / "macros" / folder)
         (package / "dbt_project.yml").write_text("name: resequencer")
 
     @pytest.fixture(scope="class")
