@@ -8,17 +8,29 @@ import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-from bench import adapters, change_log, growth, history, macro, package, peers, releases, report, state
+from bench import (
+    adapters,
+    change_log,
+    growth,
+    history,
+    macro,
+    package,
+    peers,
+    releases,
+    report,
+    rewriting,
+    state,
+)
 from bench.lake import ROOT, Lake
 from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "macro", "macro-growth", "macro-process", "state-relation", "state", "debezium", "first-build", "first-run",
-    *releases.ROWS, "stream", "sort", "stock", "grow-single", *growth.ROWS,
+    "peers", "macro-growth", "macro-process", "state-relation", "state", "debezium", "first-build", "first-run",
+    *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "soak",
 ]  # fmt: skip
-GROUPS = {"waits": list(releases.ROWS)}
+GROUPS = {"waits": list(releases.ROWS), "macro": ["peers"], "sort": ["peers"]}
 
 
 def main() -> None:
@@ -57,7 +69,7 @@ def _measure(
 ) -> Iterator[Measure]:
     count, large_count = arrivals or MILLION, arrivals or 2 * MILLION
     rows: dict[str, Callable[[], Iterable[Measure]]] = {
-        "macro": lambda: macro.against_peers(lake, count, rounds),
+        "peers": lambda: peers.against_peers(lake, count, rounds),
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: [macro.whole_process(lake.home, rounds)],
         "state-relation": lambda: state.of_relation(lake, count, rounds, baseline),
@@ -65,8 +77,8 @@ def _measure(
         "debezium": lambda: change_log.mirror(lake, count, rounds),
         "first-build": lambda: [package.first_build(lake.home, rounds, baseline)],
         "first-run": lambda: [releases.first_run(lake.home / "clone", rounds, baseline)],
-        "stream": lambda: peers.against_streaming(lake, count, rounds),
-        "sort": lambda: [peers.against_sort(lake, large_count, rounds)],
+        "stream": lambda: [peers.against_streaming(lake, rounds)],
+        "rewriting": lambda: rewriting.gains(lake, rounds),
         "stock": lambda: adapters.against_bundled(lake.home, count, rounds),
         "grow-single": lambda: [growth.one_sequence(lake, large_count, rounds)],
         "history": lambda: [history.after_history(lake, large_count, rounds)],

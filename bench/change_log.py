@@ -104,15 +104,15 @@ def mirror(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
     short.build()
     short.build_by_hand()
     pairs = in_pairs(long.build, long.build_by_hand, rounds, warm_up=0)
-    yield Measure("debezium-first", f"a first load of {count:,} events", "a hand-written one", pairs, 4)
+    yield Measure("debezium-first", f"a first load of {count:,} events", "a hand-written one", pairs)
 
     # The run after the first load reads that load again.
     sides = {"short": short.merge, "long": long.merge, "merge": long.merge_by_hand}
     _, *times = in_rounds(sides, rounds + 1, warm_up=0)
     long.check()
-    for row, side, against, target in (
-        ("growth", "short", f"after {count // 10:,}", 1.3),
-        ("merge", "merge", "a hand-written merge", 3),
+    for row, side, against in (
+        ("growth", "short", f"after {count // 10:,}"),
+        ("merge", "merge", "a hand-written merge"),
     ):
         pairs = [(one["long"], one[side]) for one in times]
-        yield Measure(f"debezium-{row}", f"{CHANGES:,} events after {count:,}", against, pairs, target)
+        yield Measure(f"debezium-{row}", f"{CHANGES:,} events after {count:,}", against, pairs)

@@ -10,10 +10,9 @@ from functools import partial
 from pathlib import Path
 from uuid import uuid4
 
-from bench import streaming_job
-from bench.arrivals import BAKE_SECONDS, BAKE_TIME, generate
+from bench.arrivals import BAKE_TIME, generate
 from bench.lake import ROOT, Lake, seconds
-from bench.measures import AS_OF, AS_OF_US, Measure, arrivals_table, in_rounds, plain_sort
+from bench.measures import AS_OF, Measure, arrivals_table, in_rounds
 
 _TABLE = "{{ config(materialized='table', file_format='delta') }}"
 _MERGED = "{{ config(materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='_row_key') }}"
@@ -46,38 +45,9 @@ def model_seconds(lake: Lake, project: Path) -> float:
     return lake.execution(project.name, "compile", "execute", project=project)
 
 
-def _table_run(lake: Lake, name: str, arrivals: str) -> partial[float]:
+def table_run(lake: Lake, name: str, arrivals: str) -> partial[float]:
+    """A run of `resequence` as the table `macro.<name>`."""
     return partial(model_seconds, lake, user_project(lake.home / name, _TABLE + _call(arrivals)))
-
-
-def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
-    """macro-stream, macro-sort: a table of `count` rows. The streaming job must give the same verdicts."""
-    arrivals, folders = arrivals_table(lake, count, count // 100), []
-
-    def job() -> float:
-        folders.append(str(lake.home / uuid4().hex))
-        return seconds(
-            partial(streaming_job.run, lake.spark, arrivals, folders[-1], BAKE_SECONDS * 10**6, AS_OF_US)
-        )
-
-    times = list(
-        in_rounds(
-            {
-                "macro": _table_run(lake, "ordered", arrivals),
-                "stream": job,
-                "sort": plain_sort(lake, arrivals),
-            },
-            rounds,
-        )
-    )
-    ours = lake.spark.sql("select position, verdict, unix_micros(settled_at) from macro.ordered")
-    theirs = lake.spark.sql(f"select position, verdict, settled_us from delta.`{folders[-1]}/verdicts`")
-    if ours.count() != theirs.count() or not ours.exceptAll(theirs).isEmpty():
-        raise SystemExit(f"The streaming job disagrees: {ours.exceptAll(theirs).take(3)}")
-    for side, against, target in (("stream", "the streaming job", 0.4), ("sort", "the sort", 2.2)):
-        yield Measure(
-            f"macro-{side}", f"{count:,} rows", against, [(one["macro"], one[side]) for one in times], target
-        )
 
 
 def growth(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
@@ -93,22 +63,21 @@ def growth(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
         return model_seconds(lake, merged)
 
     sides = {
-        "base": _table_run(lake, "base", arrivals_table(lake, count, count // 100)),
-        "tenfold": _table_run(lake, "tenfold", arrivals_table(lake, 10 * count, count // 10)),
-        "single": _table_run(lake, "single", arrivals_table(lake, count, 1)),
+        "base": table_run(lake, "base", arrivals_table(lake, count, count // 100)),
+        "tenfold": table_run(lake, "tenfold", arrivals_table(lake, 10 * count, count // 10)),
+        "single": table_run(lake, "single", arrivals_table(lake, count, 1)),
     }
     times = list(in_rounds({**sides, "merge": merge}, rounds, warm_up=0))
-    for side, what, target in (
-        ("tenfold", f"{10 * count:,} rows", 12),
-        ("single", f"one sequence of {count:,} rows", None),
-        ("merge", f"1,000 new rows after {count:,}", None),
+    for side, what in (
+        ("tenfold", f"{10 * count:,} rows"),
+        ("single", f"one sequence of {count:,} rows"),
+        ("merge", f"1,000 new rows after {count:,}"),
     ):
         yield Measure(
             f"macro-{side}",
             what,
             f"a table of {count:,} rows",
             [(one[side], one["base"]) for one in times],
-            target,
         )
 
 
@@ -135,6 +104,4 @@ def whole_process(home: Path, rounds: int) -> Measure:
         "copy": partial(run, f"select * from {_TEN_ROWS}", False),
     }
     pairs = [(one["macro"], one["copy"]) for one in in_rounds(sides, rounds, warm_up=0)]
-    return Measure(
-        "macro-process", "a process over ten rows", "select * without the package", pairs, target=1.15
-    )
+    return Measure("macro-process", "a process over ten rows", "select * without the package", pairs)

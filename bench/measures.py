@@ -23,7 +23,6 @@ class Measure:
     what: str
     against: str
     pairs: list[tuple[float, float]] = field(default_factory=list)
-    target: float | None = None
 
     @property
     def ratio(self) -> float:
@@ -31,13 +30,6 @@ class Measure:
         return statistics.median(own for own, _ in self.pairs) / statistics.median(
             other for _, other in self.pairs
         )
-
-    @property
-    def verdict(self) -> str:
-        """The target, if there is one, and whether it is met."""
-        if self.target is None:
-            return "none"
-        return f"{self.target:g}, {'met' if self.ratio <= self.target else 'missed'}"
 
 
 def in_rounds(

@@ -21,7 +21,7 @@ def first_build(home: Path, rounds: int, baseline: Path) -> Measure:
     """first-build: both sides have this checkout's profile, seed and input model, and no unit tests."""
     sides = {"ours": partial(_build, home, ROOT), "baseline": partial(_build, home, baseline)}
     pairs = [(one["ours"], one["baseline"]) for one in in_rounds(sides, rounds, warm_up=0)]
-    return Measure("first-build", "a first dbt build", "the baseline", pairs, target=0.6)
+    return Measure("first-build", "a first dbt build", "the baseline", pairs)
 
 
 def _build(home: Path, package: Path) -> float:

@@ -2,34 +2,59 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from functools import partial
+from pathlib import Path
+from uuid import uuid4
 
 from bench import streaming_job
 from bench.arrivals import BAKE_SECONDS, COLUMNS
 from bench.lake import Lake, seconds
-from bench.measures import RULESETS, SEQUENCES, Measure, arrivals_table, fresh_run, in_pairs, plain_sort
+from bench.macro import table_run
+from bench.measures import (
+    AS_OF_US,
+    RULESETS,
+    Measure,
+    arrivals_table,
+    fresh_run,
+    in_rounds,
+    plain_sort,
+)
 
 SMALL = 1000
+_LEDGER_VERDICTS = """
+select intake, disposition, unix_micros(settled_at) from {schema}.resequencer__ledger where disposition in ('released', 'bypass')
+"""
 
 
-def against_sort(lake: Lake, count: int, rounds: int) -> Measure:
-    """sort: a first run, from the arrivals table to the outlets."""
-    arrivals = arrivals_table(lake, count, min(SEQUENCES, count // 100))
-    pairs = in_pairs(fresh_run(lake, arrivals), plain_sort(lake, arrivals), rounds)
-    return Measure("sort", f"a run over {count:,} messages", "the sort", pairs)
+def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
+    """peers-sort, peers-macro, peers-ledger: the same rows, in the same Spark."""
+    arrivals, folders = arrivals_table(lake, count, count // 100), []
+
+    def job() -> float:
+        folders.append(lake.home / uuid4().hex)
+        return _job(lake, arrivals, folders[-1], AS_OF_US)
+
+    sides: dict[str, Callable[[], float]] = {
+        "sort": plain_sort(lake, arrivals),
+        "macro": table_run(lake, "ordered", arrivals),
+        "ledger": fresh_run(lake, arrivals),
+    }
+    times = list(in_rounds({**sides, "job": job}, rounds))
+    _check(lake, "select position, verdict, unix_micros(settled_at) from macro.ordered", folders[-1])
+    _check(lake, _LEDGER_VERDICTS.format(schema="fresh"), folders[-1])
+    for side in sides:
+        pairs = [(one[side], one["job"]) for one in times]
+        yield Measure(f"peers-{side}", f"the {side} over {count:,} rows", "the streaming job", pairs)
 
 
-def against_streaming(lake: Lake, count: int, rounds: int) -> list[Measure]:
-    """stream-small: successive batches, with held messages between them. stream-large: one first batch."""
-    small = Measure("stream-small", f"a run over {SMALL:,} new messages", "the streaming job")
+def against_streaming(lake: Lake, rounds: int) -> Measure:
+    """stream: successive batches, with held messages between them."""
     arrivals = arrivals_table(lake, SMALL * (rounds + 3), 100)
     # The first two batches warm both sides up.
-    small.pairs = [_batch(lake, "small", arrivals, SMALL * (turn + 1)) for turn in range(rounds + 2)][2:]
-    large = Measure("stream-large", f"a run over {count:,} messages", "the streaming job")
-    arrivals = arrivals_table(lake, count, count // 100)
-    large.pairs = [_batch(lake, f"large_{turn}", arrivals, count) for turn in range(rounds)]
-    return [small, large]
+    pairs = [_batch(lake, "small", arrivals, SMALL * (turn + 1)) for turn in range(rounds + 2)][2:]
+    return Measure("stream", f"a run over {SMALL:,} new messages", "the streaming job", pairs)
 
 
 def _batch(lake: Lake, schema: str, arrivals: str, up_to: int) -> tuple[float, float]:
@@ -47,18 +72,20 @@ def _batch(lake: Lake, schema: str, arrivals: str, up_to: int) -> tuple[float, f
     )
     # New settings need one whole parse, which later runs skip.
     run("--select", "stg_resequencer__records")
-    own = run()
-    job = seconds(
-        partial(streaming_job.run, lake.spark, source, str(folder), BAKE_SECONDS * 10**6, clock * 10**6)
+    own, job = run(), _job(lake, source, folder, clock * 10**6)
+    _check(lake, _LEDGER_VERDICTS.format(schema=schema), folder)
+    print(f"    run {own:.1f} s, job {job:.1f} s", flush=True)
+    return own, job
+
+
+def _job(lake: Lake, source: str, folder: Path, clock_us: int) -> float:
+    return seconds(
+        partial(streaming_job.run, lake.spark, source, str(folder), BAKE_SECONDS * 10**6, clock_us)
     )
 
-    ours = sql(
-        f"select intake, disposition, unix_micros(settled_at) from {schema}.resequencer__ledger"
-        " where disposition in ('released', 'bypass')"
-    )
-    theirs = sql(f"select position, verdict, settled_us from delta.`{folder}/verdicts`")
-    settled = ours.count()
-    if not settled or settled != theirs.count() or not ours.exceptAll(theirs).isEmpty():
+
+def _check(lake: Lake, verdicts: str, folder: Path) -> None:
+    ours = lake.spark.sql(verdicts)
+    theirs = lake.spark.sql(f"select position, verdict, settled_us from delta.`{folder}/verdicts`")
+    if not 0 < ours.count() == theirs.count() or not ours.exceptAll(theirs).isEmpty():
         raise SystemExit(f"The streaming job disagrees: {ours.exceptAll(theirs).take(3)}")
-    print(f"    {settled:,} equal verdicts: run {own:.1f} s, job {job:.1f} s", flush=True)
-    return own, job

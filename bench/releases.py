@@ -46,11 +46,14 @@ def against_release(
     with ExitStack() as stack:
         checkouts = {
             name: _Checkout(root, lake, lake.home / name, count, stack).workloads()
-            for name, root in (("own", ROOT), ("other", baseline))
+            for name, root in _checkouts(baseline).items()
         }
         for row in rows:
             sides = {name: workloads[row] for name, workloads in checkouts.items()}
-            pairs = [(one["own"], one["other"]) for one in in_rounds(sides, rounds, _WARM_UPS.get(row, 0))]
+            pairs = [
+                (one["own"], one.get("other", one["own"]))
+                for one in in_rounds(sides, rounds, _WARM_UPS.get(row, 0))
+            ]
             yield Measure(row, ROWS[row], "the same with --baseline", pairs)
 
 
@@ -63,9 +66,14 @@ def first_run(folder: Path, rounds: int, baseline: Path) -> Measure:
         shutil.rmtree(folder)
         return taken
 
-    sides = {"own": partial(run, ROOT), "other": partial(run, baseline)}
-    pairs = [(one["own"], one["other"]) for one in in_rounds(sides, rounds, warm_up=0)]
+    sides = {name: partial(run, root) for name, root in _checkouts(baseline).items()}
+    pairs = [(one["own"], one.get("other", one["own"])) for one in in_rounds(sides, rounds, warm_up=0)]
     return Measure("first-run", "the first `make run` in a new clone", "the same with --baseline", pairs)
+
+
+def _checkouts(baseline: Path) -> dict[str, Path]:
+    """Without a baseline, each workload runs once per round, and its ratio is 1."""
+    return {"own": ROOT} if baseline == ROOT else {"own": ROOT, "other": baseline}
 
 
 def _user_environment(folder: Path) -> dict[str, str]:

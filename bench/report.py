@@ -29,22 +29,22 @@ def write(folder: Path, results: Results) -> None:
     """Write bench.md and bench.json, again after every measure."""
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "bench.md").write_text(table(results))
-    measures = [asdict(m) | {"ratio": m.ratio, "verdict": m.verdict} for m in results.measures]
+    measures = [asdict(m) | {"ratio": m.ratio} for m in results.measures]
     figures = {"measures": measures, "soak": results.soak}
     (folder / "bench.json").write_text(json.dumps(figures, indent=2) + "\n")
 
 
 def table(results: Results) -> str:
-    """One row per measure: medians, ratio, target, whether it is met, range of the ratios."""
+    """One row per measure: medians, ratio and the range of the ratios."""
     lines = [
-        "| | measured | baseline | seconds | baseline seconds | ratio | target | lowest–highest |",
-        "|---|---|---|---|---|---|---|---|",
+        "| | measured | baseline | seconds | baseline seconds | ratio | lowest–highest |",
+        "|---|---|---|---|---|---|---|",
     ]
     for m in results.measures:
         ratios = [own / other for own, other in m.pairs]
         own, other = (statistics.median(pair[side] for pair in m.pairs) for side in (0, 1))
         lines.append(
-            f"| {m.name} | {m.what} | {m.against} | {own:.1f} | {other:.1f} | {m.ratio:.2f} | {m.verdict} |"
+            f"| {m.name} | {m.what} | {m.against} | {own:.1f} | {other:.1f} | {m.ratio:.2f} |"
             f" {min(ratios):.2f}–{max(ratios):.2f} |"
         )
     if results.soak:

@@ -45,9 +45,7 @@ def of_ruleset(lake: Lake, keys: int, rounds: int) -> Measure:
 
     rows = "state.resequencer__released where batch_id"
     pairs = _against_merge(lake, model, "state.of_ruleset", rows, "sequence_id, message_id, body", rounds)
-    return Measure(
-        "state", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", pairs, target=2
-    )
+    return Measure("state", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", pairs)
 
 
 def of_relation(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[Measure]:
@@ -73,10 +71,10 @@ def of_relation(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[
         lake, model, "macro.of_relation", "default.events where sequence_number", "sequence_id, body", rounds
     )
     what = f"{CHANGES:,} changes into {keys:,} keys"
-    yield Measure("state-relation", what, "a hand-written merge", pairs, target=2)
+    yield Measure("state-relation", what, "a hand-written merge", pairs)
     if other_times:
         pairs = [(own, other) for (own, _), other in zip(pairs, other_times[-rounds:], strict=True)]
-        yield Measure("state-baseline", what, "the baseline", pairs, target=1)
+        yield Measure("state-baseline", what, "the baseline", pairs)
 
 
 def _land(lake: Lake, table: str, keys: int, batch: int) -> None:
