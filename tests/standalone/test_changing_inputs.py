@@ -85,9 +85,14 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         merged_by("id")
         + "select id, %s, note, load, is_deleted, _checksum, _definition, _remembered, _last_run, _last_load"
     )
+    closed = (
+        "select id, n, if(n = 1, 'other', note) as note, load, is_deleted, is_current, version_number, _checksum, _definition,"
+        f" _remembered, _last_run, _last_load from ({latest.replace('latest_state', 'state_history')})"
+    )
     user.models(
         listed=listed % "n" + f" from ({latest})",
         converted=listed % "n * 10 as n" + f" from ({latest})",
+        converted_closed=merged_by(HISTORY) + closed,
         ordered=merged_by("_row_key", merge_exclude_columns=["created_at"]) + ordered,
         latest=merged_by("id", incremental_predicates=["DBT_INTERNAL_DEST.id = DBT_INTERNAL_SOURCE.id"])
         + call("latest_state", table, **STATE, ignore_nulls=["note"]),
@@ -100,7 +105,8 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     user.replace("changes", COLUMNS, [rows[0], (1, 2, None, 1), rows[2]])
     errors = user.errors("run")
     assert "would get shorter" in errors.pop("tracked")
-    assert "has stored other values than the macro gave" in errors.pop("converted")
+    for model in ("converted", "converted_closed"):
+        assert "has stored other values than the macro gave" in errors.pop(model)
     assert errors == {}
     assert notes(user, "ordered", ", release_position") == [(1, 1, "a", 1), (1, 2, None, 2), (1, 3, None, 3)]
     assert notes(user, "latest") == [(1, 3, "a")]

@@ -179,7 +179,7 @@
         {%- endfor %}
         if(is_stored, one.is_deleted is true, is_deleted) as is_deleted,
         if(is_stored, one.digest, {{ resequencer._digest(asked, stored) }}) as digest,
-        not is_deleted and nvl(one.kept, one.supplies) is null {{ 'and one.own is null' if has_contents }} as has_values_of_row,
+        {{ 'one.is_deleted is null' if asked.is_history else 'not is_deleted' }} and nvl(one.kept, one.supplies) is null {{ 'and one.own is null' if has_contents }} as has_values_of_row,
         {{ 'coalesce(one.notes, notes) as ' if has_contents }}notes,
         {{ resequencer.struct_of(own) if own else 'coalesce(own, ' ~ resequencer.from_exact_json('row_json', 'own') ~ ')' }} as own
     from _changed
@@ -207,10 +207,13 @@
 {% macro _stop_at_converted_values(asked, stored) -%}
     {#-
         An outer select would convert a recalled value a second time, or lose a renamed one. The stored hash reveals that.
-        Other models are not checked, so that a user may update the table, as for an erasure.
+        Other models are not checked, so that a user may update the table, as for an erasure. Nor is one that only leaves out columns.
     -#}
-    {%- set own_sql = modules.re.sub('--.*', '', model.raw_code) -%}
-    {%- if modules.re.search('(?i)[*]\\s*except\\b|_remembered', own_sql) -%}
+    {%- set selects = '(?:[*]\\s*except|\\b_remembered)\\b' -%}
+    {%- set outer_select = '(?is)' ~ selects ~ '(?:(?!\\bfrom\\b).)*from[\\s(]*[{][{][-\\s]*resequencer|resequencer[.].*' ~ selects -%}
+    {%- set only_omits = asked.columns | reject('in', stored.types) | list
+        and not stored.types | reject('in', asked.written + ['_row_count', '_oldest']) | list -%}
+    {%- if not only_omits and modules.re.search(outer_select, modules.re.sub('--.*', '', model.raw_code)) -%}
         when has_values_of_row and shape = max(if(is_stored, null, shape)) over (partition by bucket, row_key)
             and digest <> {{ resequencer._digest(asked, stored) }}
         then raise_error({{ resequencer.sql_text(
