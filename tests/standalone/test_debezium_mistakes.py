@@ -84,6 +84,7 @@ def test_sixty_columns_fit_into_a_view(user):
 
 def test_the_manual_s_first_example(user):
     page = read("docs/debezium.md")
+    assert blocks(read("README.md"), "sql")[1] == blocks(page, "sql")[1]
     events = user.append("events", "value string", [(line,) for line in blocks(page, "json")[0].splitlines()])
     (query,) = user.compiled(blocks(page, "sql")[0].replace("ref('raw_events')", events))
     assert user.rows(f"select id, string(balance), is_deleted from ({query}) order by id") == [

@@ -1,4 +1,4 @@
-"""A ruleset's state models continue from release 0.4.0, gain a column, and order tied versions by arrival."""
+"""A ruleset's state models continue from releases 0.4.0 and 0.5.0, gain a column, and order tied versions by arrival."""
 
 import json
 import random
@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 import pytest
 from tests.oracle.state import UNCHANGED, history
 from tests.support.project import ROOT, Project
-from tests.support.releases import unpack
+from tests.support.releases import NEWEST, RELEASE_0_4, unpack
 from tests.support.user_project import call, merged_by
 
 KEYS = {"latest_state": ["sequence_id"], "state_history": ["sequence_id", "version_number"]}
@@ -65,7 +65,11 @@ def test_models_of_the_first_format_continue(lake, tmp_path, runs):
     (root / "models/tracked_history.sql").write_text(tracked)
     variables = {"rulesets": [{"name": "rows", "key_type": "long", "bake_time": "1m"}]}
     project = Project.in_folder(tmp_path, root=root, has_fixed_files=True, variables=variables)
-    old_root = project_root(tmp_path / "old", unpack("d0ceab48", tmp_path / "release"), FIRST)
+    # Each release builds one of the models for each macro.
+    built_by = {
+        RELEASE_0_4: ["same_latest_state", "wider_state_history"],
+        NEWEST: ["wider_latest_state", "same_state_history"],
+    }
 
     sequences = defaultdict(list)
     truncate = ("table", {"epoch": 1, "key": TRUNCATE, "is_deleted": False, "a": None, "b": None})
@@ -83,8 +87,9 @@ def test_models_of_the_first_format_continue(lake, tmp_path, runs):
             "+package:shop" if run else "+resequencer__released",
             as_of=f"2026-01-01T0{run}:30:00Z",
         )
-        if run == 0:
-            Project(project.schema, project.landing, variables, root=old_root).run("--select", "package:shop")
+        for release, models in built_by.items() if run == 0 else []:
+            old_root = project_root(tmp_path / f"on_{release}", unpack(release, tmp_path / release), FIRST)
+            Project(project.schema, project.landing, variables, root=old_root).run("--select", *models)
 
     for macro in KEYS:
         assert_agrees(project, f"same_{macro}", sequences, ["a"])
