@@ -174,13 +174,15 @@
         )) -%}
     {%- endfor -%}
 
+    {%- set before, now = earlier_types.items() | map('join', ' ') | list, types.items() | map('join', ' ') | list -%}
     {%- do return(setting_error(
         'resequencer__landing',
         'has changed its columns, so the new rows cannot be told from the old ones.'
-        ' Earlier: ' ~ earlier_types.items() | map('join', ' ') | join(', ')
-        ~ '. Now: ' ~ types.items() | map('join', ' ') | join(', ') ~ problems | join,
-        'run once with the option compareBy. It selects the earlier columns that identify a message, under their'
-        ' current names, as in compareBy: "id, old_name as new_name". See ' ~ manual_page('delta')
+        ' Only earlier: ' ~ (before | reject('in', now) | join(', ') or 'no column')
+        ~ '. Only now: ' ~ (now | reject('in', before) | join(', ') or 'no column') ~ problems | join,
+        'run once with the option compareBy. It selects the earlier columns that identify a message, with their'
+        ' current names and values, as in options: {compareBy: "id, old_name as new_name, timestamp_millis(ms) as ms"}.'
+        ' See ' ~ manual_page('delta')
     )) -%}
 {%- endmacro %}
 

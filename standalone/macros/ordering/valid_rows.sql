@@ -18,8 +18,9 @@
     if(
         fault is not null and (select count(*) = 0 from ({{ resequencer._faults_of_rows(relation, rule) }} where fault is null limit 1)),
         raise_error('No row of the input is valid. Fix: ' || case fault
+            {#- An apostrophe would need a backslash, which dbt-glue removes. #}
             {%- for fault, fix in resequencer._fixes_of_faults(rule).items() %}
-            when '{{ fault }}' then {{ resequencer.sql_text(fix) }}
+            when '{{ fault }}' then concat_ws(char(39), {{ resequencer.text_literals(fix.split("'")) }})
             {%- endfor %}
         end),
         false
@@ -33,7 +34,8 @@
 {% macro _fixes_of_faults(rule) -%}
     {%- do return({
         'no_arrival_time': 'give a timestamp or ISO 8601 text in the argument arrived_at, such as timestamp_millis(' ~ rule.arrived_at ~ ').',
-        'invalid_key': 'give whole numbers in the argument number, such as regexp_extract(' ~ rule.number ~ ', "[0-9]+$", 0).',
+        'invalid_key': 'give whole numbers in the argument number, such as regexp_extract(' ~ rule.number ~ ", '[0-9]+$', 0)."
+            ~ " If they do not begin at 1, also give the argument start.",
         'missing_key': 'give a column that is not null or empty in the argument number.',
         'missing_sequence_id': 'give columns that are not null or empty in the argument sequence.',
         'undecodable': 'give a boolean in the argument is_last, and a positive whole number in the argument total.',

@@ -20,10 +20,15 @@
     {%- set query -%}
         select to_json(struct(max(null_keys) as null_keys, {{ resequencer.names_where(is_mixed) }} as mixed_parts))
         from (
-            select
-                {{ resequencer.names_where(is_null) }} as null_keys,
-                array({% for part in order_by %}if({{ is_text[loop.index0] }}, nullif(string(binary(string({{ part }}))), ''), null), {% endfor %}null) as texts
-            from {{ rows }} and ({{ (is_null.values() | list + is_text) | join(' or ') }})
+            select * from (
+                select
+                    {{ resequencer.names_where(is_null) }} as null_keys,
+                    array({% for part in order_by %}if({{ is_text[loop.index0] }}, nullif(string(binary(string({{ part }}))), ''), null), {% endfor %}null) as texts,
+                    {#- Spark logs a stack trace for typeof in a filter over `values`. #}
+                    {{ (is_null.values() | list + is_text) | join(' or ') }} as is_suspect
+                from {{ rows }}
+            )
+            where is_suspect
             limit 100000
         )
     {%- endset -%}
