@@ -2,6 +2,10 @@ name: example
 profile: example
 flags: {send_anonymous_usage_stats: false}
 
+seeds:
+  example:
+    +file_format: parquet
+
 models:
   example:
     +materialized: table
