@@ -57,7 +57,10 @@ def _parser() -> argparse.ArgumentParser:
     add("--arrivals", type=int, help="arrivals to generate; default: depends on the row")
     add("--rounds", type=int, default=3, help="measured rounds, which follow a warm-up in most rows")
     add(
-        "--baseline", type=Path, default=ROOT, help="another checkout, for state-relation, first-… and wait-…"
+        "--baseline",
+        type=Path,
+        default=ROOT,
+        help="another checkout, for macro-process, state-relation, first-… and wait-…",
     )
     add("--soak-runs", type=int, default=500, help="runs of row soak; its first hour deletes no data file")
     add("--results", type=Path, default=ROOT / "bench" / "results", help="folder for the results")
@@ -71,7 +74,7 @@ def _measure(
     rows: dict[str, Callable[[], Iterable[Measure]]] = {
         "peers": lambda: peers.against_peers(lake, count, rounds),
         "macro-growth": lambda: macro.growth(lake, count, rounds),
-        "macro-process": lambda: [macro.whole_process(lake.home, rounds)],
+        "macro-process": lambda: macro.whole_process(lake, rounds, baseline),
         "state-relation": lambda: state.of_relation(lake, count, rounds, baseline),
         "state": lambda: [state.of_ruleset(lake, count, rounds)],
         "debezium": lambda: change_log.mirror(lake, count, rounds),

@@ -81,11 +81,19 @@ def growth(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
         )
 
 
-def whole_process(home: Path, rounds: int) -> Measure:
-    """macro-process: a first `dbt run` process on stock dbt-spark, with its parse and Spark's start."""
+def whole_process(lake: Lake, rounds: int, baseline: Path) -> Iterator[Measure]:
+    """macro-process: a first `dbt run` process on stock dbt-spark, with its parse and Spark's start.
 
-    def run(model: str, has_package: bool) -> float:
-        project = user_project(home / uuid4().hex / "ten", _TABLE + model, has_package)
+    With a baseline, row macro-baseline compares it with that checkout's macro.
+    """
+    # The macro would skip its check of the input for a subquery.
+    lake.spark.sql(_TEN_ROWS).coalesce(1).write.parquet(str(lake.home / "ten_rows"))
+    rows = f"parquet.`{lake.home}/ten_rows`"
+
+    def run(model: str, checkout: Path | None) -> float:
+        project = user_project(lake.home / uuid4().hex / "ten", _TABLE + model, has_package=False)
+        if checkout:
+            (project / "dbt_packages/resequencer").symlink_to(checkout / "standalone")
         command = [
             sys.executable,
             "-m",
@@ -99,9 +107,11 @@ def whole_process(home: Path, rounds: int) -> Measure:
             partial(subprocess.run, command, cwd=project, env=plain, check=True, capture_output=True)
         )
 
-    sides = {
-        "macro": partial(run, _call(_TEN_ROWS), True),
-        "copy": partial(run, f"select * from {_TEN_ROWS}", False),
-    }
-    pairs = [(one["macro"], one["copy"]) for one in in_rounds(sides, rounds, warm_up=0)]
-    return Measure("macro-process", "a process over ten rows", "select * without the package", pairs)
+    sides = {"macro": partial(run, _call(rows), ROOT), "process": partial(run, f"select * from {rows}", None)}
+    if baseline != ROOT:
+        sides["baseline"] = partial(run, _call(rows), baseline)
+    times = list(in_rounds(sides, rounds, warm_up=0))
+    for side, against in (("process", "select * without the package"), ("baseline", "the baseline")):
+        if side in sides:
+            pairs = [(one["macro"], one[side]) for one in times]
+            yield Measure(f"macro-{side}", "a process over ten rows", against, pairs)
