@@ -80,7 +80,7 @@ def test_a_model_changes_between_a_view_and_a_table(model):
     wider = "id as n, 'a' as note"
     model.query(f"create or replace view {{s}}.model as {numbers(3, wider)}")
     assert loaded(model) == [0, 1, 2]
-    model.query("create or replace view {s}.model as values (0L, 'a'), (0L, 'b') as rows_ (n, gained)")
+    model.query("create or replace view {s}.model as values (0L, 'b'), (0L, 'c') as rows_ (n, gained)")
     assert "the option compareBy" in model.refusal(*ARRIVALS)
     model.query("drop view {s}.model")
     rebuild(model, numbers(4, wider))

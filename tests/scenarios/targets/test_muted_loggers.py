@@ -1,16 +1,33 @@
 """On stock dbt-spark, a run mutes some of Spark's loggers, and restores them."""
 
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from types import SimpleNamespace
 
 import pytest
 from dbt_common.exceptions import CompilationError
 from pyspark.sql import SparkSession
 from tests.support.project import spark_settings
-from tests.support.warm_spark import spark_warnings
 
 LOGGER = "org.apache.spark.sql.hive.HiveExternalCatalog"
 SCRIPTS = "spark.sql.scripting.enabled"
+
+
+@contextmanager
+def root_level_warn(spark):
+    """Afterwards, the loggers of the shared Spark are configured as before."""
+    log4j = spark._jvm.org.apache.logging.log4j
+    context = log4j.LogManager.getContext(False)
+    config = context.getConfiguration()
+    names, level = set(config.getLoggers()), config.getRootLogger().getLevel()
+    config.getRootLogger().setLevel(log4j.Level.WARN)
+    context.updateLoggers()
+    try:
+        yield
+    finally:
+        for name in set(config.getLoggers()) - names:
+            config.removeLogger(name)
+        config.getRootLogger().setLevel(level)
+        context.updateLoggers()
 
 
 @pytest.mark.integration
@@ -29,18 +46,14 @@ def test_the_levels_are_restored(call_macro, ending, arguments):
         "run_cache": lambda: cache,
         "resequencer": {"run_cache": lambda: cache},
     }
-    with call_macro.connected(), spark_settings({SCRIPTS: "true"}) as spark:
+    with call_macro.connected(), spark_settings({SCRIPTS: "true"}) as spark, root_level_warn(spark):
         logger = spark._jvm.org.slf4j.LoggerFactory.getLogger(LOGGER)
-        try:
-            with spark_warnings():
-                # The first run was interrupted.
-                for _ in range(2):
-                    call_macro("mute_false_warnings", context=stock)
-                assert logger.isErrorEnabled()
-                assert not logger.isWarnEnabled()
-                with suppress(CompilationError):
-                    call_macro(ending, context=stock, **arguments)
-                assert logger.isWarnEnabled()
-                assert not logger.isInfoEnabled()
-        finally:
-            spark._jvm.org.apache.logging.log4j.core.config.Configurator.reconfigure()
+        # The first run was interrupted.
+        for _ in range(2):
+            call_macro("mute_false_warnings", context=stock)
+        assert logger.isErrorEnabled()
+        assert not logger.isWarnEnabled()
+        with suppress(CompilationError):
+            call_macro(ending, context=stock, **arguments)
+        assert logger.isWarnEnabled()
+        assert not logger.isInfoEnabled()
