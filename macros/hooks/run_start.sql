@@ -88,10 +88,10 @@
     -#}
     {%- if execute and 'view_settings' in run_cache() and flags.WHICH not in ['compile', 'generate'] -%}
         {%- do log_batch() -%}
-        {%- for failed in run_cache().get('steps', {}) | list -%}{%- do drop_steps(failed) -%}{%- endfor -%}
-        {%- do drop_landing_tables() -%}
         {%- do restore_loggers() -%}
         {%- do restore_spark_conf() -%}
+        {%- for failed in run_cache().get('steps', {}) | list -%}{%- do drop_steps(failed) -%}{%- endfor -%}
+        {%- do drop_landing_tables() -%}
     {%- endif -%}
 {%- endmacro %}
 
