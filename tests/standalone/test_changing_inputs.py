@@ -7,6 +7,7 @@ from tests.support.user_project import FILE_FORMAT, call, merged_by
 COLUMNS = "id int, n int, note string, load int"
 STATE = {"key": "id", "order_by": "n"}
 ORDER = {"sequence": "id", "number": "n", "arrived_at": "timestamp_seconds(load)", "bake_time": "1m"}
+ADDED = "is_deleted, is_tied, unknown_columns, _checksum, _definition, _remembered, _last_run, _last_load"
 HISTORY = ["id", "version_number"]
 
 
@@ -29,6 +30,9 @@ def test_incremental_models_of_release_0_5_continue(user):
     user.dbt("compile")
     assert user.spark.table(f"{user.schema}.latest").columns[-1] == "_definition"
 
+    # A select list of that release also works in a new schema.
+    listed = f"select id, n, note, load, {ADDED}, _row_count, _oldest from ({call('latest_state', table, **STATE)})"
+    user.models(listed=merged_by("id") + listed)
     user.replace("changes", COLUMNS, kept)
     user.dbt("run")
     assert "latest has already lost rows of 1 of its keys. Such a key's next change wins" in "".join(user.log)
@@ -41,6 +45,7 @@ def test_incremental_models_of_release_0_5_continue(user):
     assert notes(user, "latest") == [(1, 3, "new"), (2, 4, "lost")]
     assert notes(user, "of_cte", ", `__$n`") == [(1, 3, None, [3]), (2, 4, None, [4])]
     assert len(notes(user, "periods")) == 4
+    assert notes(user, "listed") == [(1, 3, None), (2, 4, None)]
 
 
 def test_an_incremental_model_follows_its_cursor_and_gains_a_column(user):

@@ -73,7 +73,8 @@
     -#}
     {%- set shorter = 'The history of a key in ' ~ model.name ~ ' would get shorter, and a merge cannot delete rows. The input has'
         ~ ' corrected or lost rows of a key. Fix: restore them, or use --full-refresh if the input has all changes. The key: ' -%}
-    {%- if '_oldest' in stored.types -%}
+    {#- A contract or select list with the columns of release 0.5.0 must fit both the upgraded table and a new one. -#}
+    {%- if '_oldest' in (stored.types or resequencer.names_in_model()) -%}
         bigint(null) as _row_count,
         int(null) as _oldest,
     {% endif -%}

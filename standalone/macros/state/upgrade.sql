@@ -5,7 +5,7 @@
     {%- endif -%}
     {%- if '_remembered' not in stored.types -%}
         {%- set columns = resequencer.memory_columns().items() | map('join', ' ') | join(', ') -%}
-        {%- set listed = model.columns if (model.contract or {}).get('enforced') else modules.re.findall('\\w+', model.raw_code) -%}
+        {%- set listed = resequencer.names_in_model() -%}
         {%- if '_oldest' in listed and '_remembered' not in listed -%}
             {%- do exceptions.raise_compiler_error(
                 model.name ~ " lists the macro's internal columns in its contract or its SQL. Fix: add these to that list: " ~ columns
@@ -14,6 +14,11 @@
         {%- do run_query('alter table ' ~ this ~ ' add columns (' ~ columns ~ ')') -%}
         {%- do stored.types.update(resequencer.memory_columns()) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro names_in_model() -%}
+    {#- The columns of the model's enforced contract, or else the words of its SQL. -#}
+    {%- do return(model.columns if (model.contract or {}).get('enforced') else modules.re.findall('\\w+', model.raw_code or '')) -%}
 {%- endmacro %}
 
 {% macro _warn_of_lost_rows(relation, asked, stored, sender) -%}
