@@ -38,7 +38,7 @@ def after_history(lake: Lake, count: int, rounds: int, *, acknowledged: bool = F
         settings[size] = {"rulesets": RULESETS}
         if acknowledged:
             outcomes = lake.home / f"outcomes_{size}"
-            settings[size] = _outcomes(outcomes)
+            settings[size] = acknowledged_settings(outcomes)
             acknowledge(lake.spark, f"source.{size}", outcomes, to=length - 1)
         lake.run(f"source.{size}", f"after_{size}", as_of=AS_OF, **settings[size])
         numbers[size] = length
@@ -64,7 +64,7 @@ def after_history(lake: Lake, count: int, rounds: int, *, acknowledged: bool = F
     )
 
 
-def _outcomes(folder: Path) -> dict[str, Any]:
+def acknowledged_settings(folder: Path) -> dict[str, Any]:
     """The settings of a run that takes outcomes of deliveries from a folder, and waits for each."""
     return {
         "rulesets": [dict(ruleset, delivery="acknowledged") for ruleset in RULESETS],
