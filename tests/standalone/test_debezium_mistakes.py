@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from tests.support.change_events import debezium, event
 from tests.support.manual import blocks, read
 from tests.support.user_project import call
@@ -82,10 +83,14 @@ def test_sixty_columns_fit_into_a_view(user):
         assert len(query) < 32_700
 
 
-def test_the_manual_s_first_example(user):
+@pytest.mark.parametrize("form", [0, 1], ids=["envelopes", "flattened"])
+def test_the_manual_s_first_example(user, tmp_path, form):
     page = read("docs/debezium.md")
     assert blocks(read("README.md"), "sql")[1] == blocks(page, "sql")[1]
-    events = user.append("events", "value string", [(line,) for line in blocks(page, "json")[0].splitlines()])
+    folder = tmp_path / "event_files"
+    folder.mkdir()
+    (folder / "1.jsonl").write_text(blocks(page, "json")[form])
+    events = repr(f"({blocks(page, 'sql')[2].replace('/data/events', str(folder))})")
     (query,) = user.compiled(blocks(page, "sql")[0].replace("ref('raw_events')", events))
     assert user.rows(f"select id, string(balance), is_deleted from ({query}) order by id") == [
         (1, "611.59", False),
