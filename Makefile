@@ -13,7 +13,7 @@ PYTHON ?=
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help setup installed tools example run follow why action test test-integration test-long lint lint-changed lint-sources lint-compiled lint-rest build classes docs report bench browser broker clean
+.PHONY: help setup installed tools example run follow why action test test-integration test-long lint lint-changed lint-new lint-sources lint-compiled lint-rest build docs report bench browser broker clean
 
 help: ## List the commands.
 	@awk 'BEGIN { FS = ":.*## " } /^[a-z-]+:.*## / { printf "make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -109,10 +109,17 @@ lint-changed lint-sources lint-compiled: export RESEQUENCER_JAVA_OPTIONS := -XX:
 lint-sources: tools
 	RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint models tests
 
-lint-changed: tools ## Run sqlfluff on the SQL files that differ from the last commit.
-	@changed=$$({ git diff --name-only --relative --diff-filter=d HEAD; git ls-files --others --exclude-standard; } 2>/dev/null \
+# All files are linted if the linter or its rules have changed, or if git lacks the commit.
+SINCE ?= HEAD
+lint-changed: tools ## Run sqlfluff on the models and tests that differ from the last commit, or from the commit SINCE.
+	@changed=$$({ git diff --name-only --relative --diff-filter=d '$(SINCE)' --; git ls-files --others --exclude-standard; } 2>/dev/null \
 		| grep -E '^(models|tests)/.*[.]sql$$'); \
+	git diff --quiet '$(SINCE)' -- .sqlfluff .sqlfluffignore lint/sources.py requirements-dev.txt 2>/dev/null || changed='models tests'; \
 	[ -z "$$changed" ] || RESEQUENCER_HOME=target/lake/sources $(BIN)/python -m lint.sources lint $$changed
+
+# The base is the newest release whose commit the changelog names.
+lint-new: tools
+	@$(MAKE) --no-print-directory lint-changed SINCE=$$(sed -n 's/^Commit `\([0-9a-f]*\)`.*/\1/p' CHANGELOG.md | head -1)
 
 lint-compiled: tools
 	RESEQUENCER_HOME=target/lake/compiled $(BIN)/python -m lint.compiled
@@ -131,10 +138,6 @@ build: tools ## Run dbt build with all features, unit tests and data tests, on a
 		RESEQUENCER_JAVA_OPTIONS="$$($(BIN)/python -m tests.support.java)" RESEQUENCER_DRIVER_MEMORY=6g \
 		RESEQUENCER_HOME="$$home" $(BIN)/dbt build --log-level-file none --target-path target/build \
 		--vars '{resequencer__all_features: true}'
-
-# The build lists the classes that Java loads, unless a run has. The setup archives them.
-classes: build
-	@$(BIN)/resequencer setup
 
 browser: installed
 	@$(BIN)/python -m resequencer.setup.environment browser
@@ -156,9 +159,9 @@ else
 	$(PYTEST) -m 'not long' $(value ARGS)
 endif
 
-test-integration: tools ## Run sqlfluff, dbt build, and the tests with lakes, processes and servers of their own.
+test-integration: tools ## Run sqlfluff on changed models, and the tests with lakes, processes and servers of their own.
 ifeq ($(value ARGS),)
-	$(call TOGETHER,build lint-sources browser broker)
+	$(call TOGETHER,lint-new browser broker)
 	$(PYTEST) -m 'integration and not long' $(TWO_WORKERS)
 else
 	@$(MAKE) --no-print-directory browser broker
@@ -173,7 +176,7 @@ TIMES ?= 1
 NONE_SELECTED = [ $$? = 5 -a -n "$(if $(value ARGS),yes)" ]
 test-long: tools ## Run the tests that CI leaves out, part by part. PART=mutants runs one part.
 	$(if $(filter-out $(PARTS),$(PART)),$(error PART must be among: $(PARTS)))
-	@$(MAKE) --no-print-directory browser broker $(if $(filter lint,$(PART)),lint-compiled)
+	@$(MAKE) --no-print-directory browser broker $(if $(filter lint,$(PART)),lint-sources lint-compiled) $(if $(filter variants,$(PART)),build)
 	@for part in $(PART); do \
 		echo "Part $$part"; \
 		if [ $$part = oracle ]; then \
