@@ -11,7 +11,7 @@ from pyspark.sql import SparkSession
 from pyspark.sql import functions as sql
 from pyspark.sql.types import TimestampType
 from tests.support.project import Project
-from tests.support.scenario import CLOCKS, END, OUTLETS, Micros, Scenario, Seen, Tables, moment
+from tests.support.scenario import CLOCKS, END, FIRST, OUTLETS, Micros, Scenario, Seen, Tables, moment
 
 REBUILT = "rebuilt"
 
@@ -54,7 +54,9 @@ class ScenarioLake:
             ]
             failover = [prefix + name for one, prefix in scenarios for name in one.failover.get(clock, [])]
             project.run("--select", *(f"+resequencer__{view}" for view in views), failover=failover or None)
-            self.snapshots[clock] = read_views(project, views)
+            # Planning the handover takes almost as long as planning all other views.
+            wanted = [view for view in views if (clock, view) != (FIRST, "handover")]
+            self.snapshots[clock] = read_views(project, wanted)
         self.looked = {
             scenario: scenario.look(project, prefix) for scenario, prefix in scenarios if scenario.look
         }

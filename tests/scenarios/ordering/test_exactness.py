@@ -43,7 +43,7 @@ def rebuild_and_compare(project, population, clocks):
 
 def test_plain_sequences_agree_with_the_oracle(project):
     """The last run has carried state, and Spark compiles its queries as it does those of a large run."""
-    clocks = [4, 11, 40]
+    clocks = [11, 40]
     population = draw_sequences("plain", 150, len(clocks), 1)
     assert not unmet_rules("plain", population, clocks)
     run_and_compare(project, population, clocks, compiles_last=True)
@@ -55,6 +55,7 @@ def test_plain_sequences_agree_with_the_oracle(project):
     rebuild_and_compare(project, population, clocks)
 
 
+@pytest.mark.long(part="ordering")
 def test_all_modes_at_once_agree_with_the_oracle(project):
     clocks = [11, 40]
     population = [

@@ -26,6 +26,38 @@ def test_a_descending_session(seen):
     assert seen.released() == [(7, 13), (3, 13), (1, 13)]
 
 
+@Scenario(
+    {"r": {"key_type": "integer", "bake_time": "10s", "duplicates": "release"}},
+    messages((7, 1), (7, 1), (2**31, 1)),
+)
+def test_copies_of_an_integer_key_are_released(seen):
+    assert seen.released() == [(7, 11), (7, 11)]
+    assert seen.reasons("failure") == {f"s-{2**31}": "invalid_key"}
+
+
+@Scenario(
+    {"r": SESSIONS | {"key": ["##day##", "##line##"], "order": ["descending", "ascending"]}},
+    [
+        message(int(day + line), 1, properties={"day": day, "line": line})
+        for day, line in ("12", "22", "11", "21")
+    ],
+)
+def test_each_part_of_a_key_has_its_own_order(seen):
+    assert seen.released(column="message_id") == [(f"s-{key}", 11) for key in (21, 22, 11, 12)]
+
+
+@Scenario({"r": {"start": "auto", "start_after": "6s", "bake_time": "1m"}}, messages((8, 1), (7, 6), (6, 8)))
+def test_start_after_ends_the_first_wait(seen):
+    assert seen.released() == [(7, 7), (8, 7)]
+    assert seen.reasons("bypass") == {"s-6": "late"}
+
+
+@Scenario({"r": {"restart": {"forward": 50, "within": "5s"}}}, messages((1, 1), (500, 2)))
+def test_a_restart_waits_for_its_confirmation_only_within_its_time(seen):
+    assert seen.after(FIRST).reasons("pending") == {"s-500": "awaiting_confirmation"}
+    assert seen.after(SECOND).reasons("pending") == {"s-500": WAITS}
+
+
 @Scenario({"r": {"bake_time": "5s", "heartbeat": "10s"}}, messages((1, 1), (3, 2), (4, 3), (2, 8), (5, 11)))
 def test_messages_leave_at_the_next_heartbeat(seen):
     """They are due at 1, 7, 7 and 11. Message 2 comes a second after its turn."""

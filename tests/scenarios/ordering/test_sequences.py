@@ -1,5 +1,7 @@
 """Plain sequences: the classic example, their ends, and dbt's data tests over all scenarios."""
 
+from collections import Counter
+
 from tests.support.project import failure_text
 from tests.support.scenario import FIRST, VIEWS, Scenario, message, messages
 
@@ -59,7 +61,7 @@ def test_nothing_is_missing_above_the_largest_number(seen):
 
 
 def run_own_data_tests(project, _prefix):
-    """Those that this project has written. `make build` runs dbt's own kinds."""
+    """Those that this project has written. test_build.py runs dbt's own kinds."""
     of_dbt = (f"test_name:{name}" for name in ("not_null", "accepted_values", "unique", "relationships"))
     built = (f"+resequencer__{view}" for view in VIEWS)
     return project.invoke(
@@ -71,6 +73,16 @@ def run_own_data_tests(project, _prefix):
 def test_the_data_tests_hold_for_all_scenarios(seen):
     assert seen.looked.success, failure_text(seen.looked)
     assert "released_in_order" in {result.node.name for result in seen.looked.result.results}
+
+
+@Scenario({"r": {}}, messages((1, 1)))
+def test_the_handover_has_the_released_numbers_of_all_scenarios(seen):
+    def numbers(rows):
+        return Counter((row["ruleset"], row["message_id"], row["sequence_number"]) for row in rows)
+
+    handed_over = [row for row in seen.whole_lake["handover"] if row["verdict"] == "released"]
+    assert handed_over
+    assert numbers(handed_over) == numbers(seen.whole_lake["released"])
 
 
 @Scenario(
