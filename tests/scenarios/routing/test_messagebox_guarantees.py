@@ -213,9 +213,9 @@ def test_m7_rows_belong_together(history: History) -> None:
 
 
 @pytest.mark.long(part="messagebox")
-def test_no_row_is_there_twice(history: History) -> None:
-    found = failures(history.box.project, "path:models/messagebox,test_name:unique_together")
-    assert len(found) > 5
+def test_the_tests_of_columns_and_keys_pass(history: History) -> None:
+    found = failures(history.box.project, "path:models/messagebox,test_type:generic")
+    assert len(found) > 100
     assert {name: count for name, count in found.items() if count} == {}
 
 

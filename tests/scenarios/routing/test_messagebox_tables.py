@@ -175,8 +175,9 @@ def test_columns(routed: Project) -> None:
     ]  # fmt: skip
     status = "select distinct status_code from {s}.resequencer__subscription where subscription = 'orders'"
     assert project.query(status) == [(1,)]
-    excluded = ("--exclude", "one_verdict_per_entry", "every_message_is_routed")
-    project.test("--select", "path:models/messagebox", *excluded, as_of=moment(30), subscriptions=later)
+    tests = ("one_reference_per_subscription", "every_instance_has_a_reason", "every_part_is_counted")
+    keys = "path:models/messagebox,test_name:unique_together"
+    project.test("--select", *tests, keys, as_of=moment(30), subscriptions=later)
 
 
 def rejected(project: Project) -> list[Row]:
