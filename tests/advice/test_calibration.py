@@ -28,6 +28,7 @@ def test_intervals_hold_in_short(kind: str) -> None:
     assert kind in markdown([row])
 
 
+@pytest.mark.long(part="oracle")
 def test_advice_for_bursty_arrivals_meets_its_target():
     row = calibrate("bursty", Plan(seeds=10, days=30, target_late_rate=0.001, long_run_days=1_000))
     assert row["met_share"] >= REQUIRED

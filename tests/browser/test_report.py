@@ -223,10 +223,12 @@ def opened(
 @pytest.mark.parametrize(
     ("name", "width", "scheme"),
     [
-        *itertools.product(["sample"], [1280, 400], ["light", "dark"]),
+        ("sample", 1280, "light"),
+        ("sample", 400, "dark"),
+        ("empty", 1280, "light"),
         *(
-            (name, *looks)
-            for name in ("twenty", "empty", "unusual")
+            pytest.param(name, *looks, marks=pytest.mark.long(part="variants"))
+            for name in ("sample", "twenty", "empty", "unusual")
             for looks in ((1280, "dark"), (400, "light"))
         ),
     ],

@@ -21,6 +21,7 @@ from tests.support.spark_home import free_port
 pytestmark = pytest.mark.integration
 
 PAGE = read("docs/getting-started.md")
+STORED = "--select resequencer__arrivals resequencer__ledger"
 
 
 class User:
@@ -137,6 +138,7 @@ def test_mistakes_name_the_fix(user):
     assert "--no-such-flag" in user("resequencer run --no-such-flag", code=2)
 
 
+@pytest.mark.long(part="targets")
 def test_the_operations_page_summarizes(user):
     summary, *_ = blocks(read("docs/operations.md"), "sh")
     assert "messages / order-8" in user(summary)
@@ -179,36 +181,57 @@ def test_spark_listens_on_loopback_only(user):
     assert set(hosts) == {"0100007F"}
 
 
-def test_a_copy_and_its_followed_original_each_get_their_own_result(user, tmp_path):
-    """The copy has new file times, as after `cp -r`. This test and the next change the lake."""
+def fill_the_gap(user, name):
+    header = (user.folder / "in/monday.csv").read_text().splitlines()[0]
+    missing = "".join(f"{name}-{number};order-8;{number};2026-01-31 13:00:00;\n" for number in (2, 3))
+    (user.folder / "new.csv").write_text(f"{header}\n{missing}")
+    (user.folder / "new.csv").rename(user.folder / f"in/{name}.csv")
+
+
+def second_batch(user):
+    folders = user.folder.glob(".resequencer/warehouse/*/*__ledger/disposition=released/batch_group=2")
+    return sorted(name for folder in folders for name in pq.read_table(folder)["message_id"].to_pylist())
+
+
+def test_a_copy_does_not_write_to_its_original(user, tmp_path):
+    """The copy has new file times, as after `cp -r`."""
     copy = User(tmp_path / "a copy 100% ä", user.installed)
     shutil.copytree(user.folder, copy.folder, symlinks=True, copy_function=shutil.copy)
-    header = (user.folder / "in/monday.csv").read_text().splitlines()[0]
+    fill_the_gap(copy, "of-copy")
+    count_runs()
+    assert "batch 2: 2 arrived: 3 released, 0 bypassed" in copy(f"dbt run {STORED}")
+    assert second_batch(copy) == ["e4", "of-copy-2", "of-copy-3"]
+    assert second_batch(user) == []
 
-    def land(one, name):
-        missing = "".join(f"{name}-{number};order-8;{number};2026-01-31 13:00:00;\n" for number in (2, 3))
-        (one.folder / "new.csv").write_text(f"{header}\n{missing}")
-        (one.folder / "new.csv").rename(one.folder / f"in/{name}.csv")
 
-    count_runs(3)
-    stored = "--select resequencer__arrivals resequencer__ledger"
-    land(copy, "of-copy")
-    assert "batch 2: 2 arrived: 3 released, 0 bypassed" in copy(f"dbt run {stored}")
+def test_follow_takes_a_new_file(user):
+    """This test changes the lake."""
+    count_runs(2)
     (follow,) = [block for block in blocks(read("docs/operations.md"), "sh") if "follow" in block]
-    with user.start(f"{follow} {stored}", start_new_session=True) as following:
+    with user.start(f"{follow} {STORED}", start_new_session=True) as following:
         first = wait_for(following, "done in")
         assert "message e4" in user("resequencer status")
-        land(user, "of-original")
+        fill_the_gap(user, "followed")
         wait_for(following, "done in")
         following.terminate()
         following.communicate()
     assert "nothing new" in first
     assert following.returncode == 0
-    for one, name in ((copy, "of-copy"), (user, "of-original")):
-        (released,) = one.folder.glob(".resequencer/warehouse/*/*__ledger/disposition=released/batch_group=2")
-        assert sorted(pq.read_table(released)["message_id"].to_pylist()) == ["e4", f"{name}-2", f"{name}-3"]
+    assert second_batch(user) == ["e4", "followed-2", "followed-3"]
 
 
+def test_the_server_refuses_a_setting_that_was_edited_after_its_start(user):
+    project = user.folder / "dbt_project.yml"
+    before = project.read_text()
+    project.write_text(before.replace("- name: messages", "- {name: messages, bake_time: soon}"))
+    run = user.start("resequencer run", stderr=subprocess.STDOUT)
+    printed = run.communicate(timeout=400)[0]
+    project.write_text(before)
+    assert run.returncode != 0
+    assert "messages.bake_time" in printed
+
+
+@pytest.mark.long(part="targets")
 def test_the_server_takes_edited_settings_and_a_new_file_for_the_report(user):
     project = user.folder / "dbt_project.yml"
     edited = "- {name: messages, bake_time: 60s}\n  resequencer__throughput: {service_time: 100ms}"
@@ -219,5 +242,6 @@ def test_the_server_takes_edited_settings_and_a_new_file_for_the_report(user):
     printed = user(blocks(PAGE, "sh")[-1])
     assert " s  Computing the advice" in printed
     assert "START" not in printed
-    assert "Of 9 messages: 8 released" in (user.folder / "target/report.html").read_text()
+    landed = sum(len(file.read_text().splitlines()) - 1 for file in user.folder.glob("in/*.csv"))
+    assert f"Of {landed} messages: {landed - 1} released" in (user.folder / "target/report.html").read_text()
     assert '"basis":"simulated"' in user("resequencer show throughput_baseline --format jsonl")

@@ -9,11 +9,13 @@ import re
 from itertools import accumulate
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 import yaml
 from pyspark.sql import Row, SparkSession
 from tests.support.project import Project
+from tests.support.reporting import count_runs
 
 from resequencer.cli import report as report_job
 from resequencer.report.tables import read
@@ -127,18 +129,33 @@ OUTLETS = ("+resequencer__released", "+resequencer__bypass", "+resequencer__pend
 
 @pytest.fixture(scope="module")
 def advised(lake: Path, tmp_path_factory: pytest.TempPathFactory) -> Project:
-    """One run with all models of the advice."""
+    """One run with all models of the advice, by the command `report`."""
     variables = {
         "as_of": CLOCK,
         "rulesets": RULESETS,
         "policies": POLICIES,
-        "advice": True,
         "advice_slice": "30s",
+        "throughput": {"service_time": "200ms", "consumers": [1], "pressure_levels": [1]},
     }
     project = Project.in_folder(tmp_path_factory.mktemp("advice"), variables=variables)
     project.land("a.json", arrivals())
-    project.run("--select", "+path:models/advice", *OUTLETS)
+    settings = variables | {"landing": {"format": "json", "path": str(project.landing)}}
+    arguments = [
+        "--output", str(project.landing.with_name("report.html")), "--target-path", str(project.landing.with_name("target")),
+        "--vars", json.dumps({f"resequencer__{name}": value for name, value in settings.items()}),
+        "--select", "+path:models/advice", *OUTLETS,
+    ]  # fmt: skip
+    count_runs()
+    with patch.dict(os.environ, RESEQUENCER_SCHEMA=project.schema):
+        assert report_job.main(arguments) == 0
     return project
+
+
+def test_the_report_shows_the_advice_of_its_run(advised: Project) -> None:
+    assert "for ruleset <strong>orders</strong>" in advised.landing.with_name("report.html").read_text()
+    assert advised.query("select distinct basis from {s}.resequencer__throughput_baseline") == [
+        ("simulated",)
+    ]
 
 
 @pytest.fixture(scope="module")

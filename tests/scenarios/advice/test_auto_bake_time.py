@@ -138,7 +138,7 @@ def test_what_is_advised_by_a_run_holds_for_the_next(project: Project) -> None:
         if has_outage and record["sequence_number"] in range(2_000, 2_100, 2):
             record["arrived_at"] = clock(42_100)
     project.land("day.json", records)
-    project.run(advice=True, as_of=clock(90_000))
+    project.run_for("bake_time_advice", "released", "bypass", "pending", advice=True, as_of=clock(90_000))
     advised = dict(project.query("select ruleset, advised_ms from {s}.resequencer__bake_time_advice"))
     assert all(100_000 < advised[name] < 900_000 for name in ("patient", "hasty", "beside"))
     too_few = "select ruleset, advised_ms, outage_count from {s}.resequencer__bake_time_advice where has_too_few_outages"

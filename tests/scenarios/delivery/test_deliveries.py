@@ -355,6 +355,7 @@ def test_rows_of_a_table_that_are_alike_are_one_message(delivered: Project) -> N
     delivered.test(rulesets=rulesets, as_of=moment(9))
 
 
+@pytest.mark.long(part="histories")
 def test_on_failure_fail_stops_the_run(project: Project) -> None:
     project.add_inputs("deliveries")
     project.land("1.json", [message("a", 1, 1)])

@@ -106,10 +106,13 @@ def serialized(url, format, version, headers=None):
     return JSONSerializer(schema, client, conf=conf)(value, context)
 
 
-def test_three_formats_in_two_versions_each(project, broker):
+@pytest.mark.parametrize("is_hostile", [False, pytest.param(True, marks=pytest.mark.long(part="sources"))])
+def test_three_formats_in_two_versions_each(project, broker, is_hostile):
+    """Hostile values claim gigabytes, which Java takes long to allocate."""
+    topic = f"changes.{is_hostile}"
     project.start_spark()
-    broker.create("changes", 1)
-    landing, draw = broker.landing(subscribe="changes"), random.Random(0)
+    broker.create(topic, 1)
+    landing, draw = broker.landing(subscribe=topic), random.Random(0)
     project.variables = {
         "landing": landing,
         "columns": {"sequence_number": "version"},
@@ -117,21 +120,25 @@ def test_three_formats_in_two_versions_each(project, broker):
     }
     with schema_registry() as url:
         sound = [(0, format, serialized(url, format, version)) for version in (1, 0) for format in FORMATS]
-        # The third claims a text of 2 GB.
+        # The third claims a text of 2 GB, or of 48 bytes.
         wrong = [
             b"plain",
             b"\0\0\0\0\x63a",
-            sound[0][2][:5] + b"\2\2\xe0\xff\xff\xff\x0f",
+            sound[0][2][:5] + (b"\2\2\xe0\xff\xff\xff\x0f" if is_hostile else b"\2\2\x60"),
             *(one[2][:-2] for one in sound[:3]),
         ]
-        fuzzed = [value[:5] + damaged(value[5:], draw) for _ in range(50 * TIMES) for *_, value in sound]
+        fuzzed = [
+            value[:5] + damaged(value[5:], draw) if is_hostile else value[:-2]
+            for _ in range(50 * TIMES)
+            for *_, value in sound
+        ]
         amount = {"type": "bytes", "logicalType": "decimal", "precision": 64, "scale": 2}
         schema = json.dumps(record("Payment", version="long", amount=amount))
         write = AvroSerializer(SchemaRegistryClient({"url": url}), schema)
         payment = {"version": 0, "amount": Decimal("9" * 60 + ".01")}
         sound.append((0, "payment", write(payment, SerializationContext("changes", "value"))))
         broker.send(
-            "changes", *((0, "wrong", one) for one in wrong), *((0, "fuzzed", one) for one in fuzzed), *sound
+            topic, *((0, "wrong", one) for one in wrong), *((0, "fuzzed", one) for one in fuzzed), *sound
         )
         assert "begin with a schema registry's frame" in project.refusal(*ARRIVALS)
         landing["value"] = {"registry": {"url": f"http://me:hush@127.0.0.1:{free_port()}", "max.retries": 0}}
@@ -163,7 +170,7 @@ def test_three_formats_in_two_versions_each(project, broker):
     ]
     for offset, (cause, detail) in enumerate(zip(causes, details, strict=True)):
         assert cause in detail
-        assert f"(partition changes-0, offset {offset})" in detail
+        assert f"(partition {topic}-0, offset {offset})" in detail
 
 
 @pytest.mark.parametrize(

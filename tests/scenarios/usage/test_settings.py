@@ -981,6 +981,7 @@ def test_settings_that_do_not_fit_the_lake(project: Project) -> None:
     assert len(project.query("select 1 from {s}.resequencer__ledger where disposition = 'released'")) == 3
 
 
+@pytest.mark.long(part="variants")
 def test_no_room_may_stop_the_run(project: Project) -> None:
     project.land("a.json", [message(number, 0) for number in (9, 5, 7)])
     ruleset = {"name": "full", "session_size": 2, "on_overflow": "fail"}
