@@ -52,7 +52,7 @@ def test_start_after_ends_the_first_wait(seen):
     assert seen.reasons("bypass") == {"s-6": "late"}
 
 
-@Scenario({"r": {"restart": {"forward": 50, "within": "5s"}}}, messages((1, 1), (500, 2)))
+@Scenario({"r": {"restart": {"forward": 50, "within": "5s"}}}, messages((1, 1), (500, 2), (2, 30)))
 def test_a_restart_waits_for_its_confirmation_only_within_its_time(seen):
     assert seen.after(FIRST).reasons("pending") == {"s-500": "awaiting_confirmation"}
     assert seen.after(SECOND).reasons("pending") == {"s-500": WAITS}
