@@ -84,14 +84,12 @@ def test_leases_are_renewed_during_a_slow_search_or_read(project, processor):
             assert [one.message_id for one in read()] == ["s0-0"]
 
 
-@pytest.mark.long(part="servers")
 def test_a_lease_that_expires_during_the_search_is_taken_again(project, processor):
     leased = processor.lease(1, HOUR)
     with delayed(SEARCH, lambda: backdate_lease(project, "s0", "2 hours")):
         assert processor.lease(1, 2 * HOUR) == leased
 
 
-@pytest.mark.long(part="servers")
 def test_a_session_that_was_used_during_the_search_is_looked_up_again(project, processor):
     """Its holder's renewal committed late, and that lease has ended without an outcome."""
     processor.lease(1, HOUR)
@@ -103,7 +101,6 @@ def test_a_session_that_was_used_during_the_search_is_looked_up_again(project, p
     assert [one.redelivered for one in processor.messages()] == [True]
 
 
-@pytest.mark.long(part="servers")
 def test_a_lease_whose_renewal_commits_late_is_kept(project, processor):
     leased = processor.lease(1, HOUR)
     backdate_lease(project, "s0", "2 hours")

@@ -13,7 +13,7 @@ from tests.support.messagebox import Box, instance_uid, merged_cases, random_pop
 from tests.support.project import Project
 
 TWO_RUNS = (20.0, 40.0)
-# The random cases beside the examples have the numbers below this one.
+# The random cases of CI have the numbers below this one.
 EXAMPLES_FROM = 200
 # The first seed, how many cases, and the clocks of their runs. The simulator takes four times as long for twice as many.
 CROWDS = [
@@ -104,31 +104,22 @@ def case_of(example: str) -> str:
     return f"c{EXAMPLES_FROM + [one.number for one in EXAMPLES].index(example)}"
 
 
-def few_random_cases() -> tuple[Run, ...]:
-    """They keep their backfill. Their reroute would cost another batch, and example 27 has one."""
-    return tuple(
-        replace(run, reports=tuple(one for one in run.reports if one.action != "reroute"))
-        for run in random_population(0, 40, TWO_RUNS)
-    )
-
-
-@pytest.mark.parametrize("is_large", [False, pytest.param(True, marks=pytest.mark.long(part="routing"))])
-def test_worked_examples(project: Project, is_large: bool) -> None:
-    """All of them in one lake, beside random cases. In CI, test_messagebox_ordered.py has the rebuild."""
-    convoys = (BUSY_CONVOY, LONG_CONVOY) if is_large else (BUSY_CONVOY,)
+@pytest.mark.parametrize("rebuilds", [False, pytest.param(True, marks=pytest.mark.long(part="routing"))])
+def test_worked_examples(project: Project, rebuilds: bool) -> None:
+    """All of them in one lake, beside 200 random cases. In CI, test_messagebox_retention.py has the rebuild."""
     examples = [
         *(one.runs for one in EXAMPLES),
         (MANY_KINDS,),
         TOLD_TWICE,
         REUSED_IDS,
-        *((run, replace(run, clock=61, messages=(), reports=())) for run in convoys),
+        *((run, replace(run, clock=61, messages=(), reports=())) for run in (BUSY_CONVOY, LONG_CONVOY)),
     ]
     runs = together(
         merged_cases([at_common_clocks(in_two_runs(runs)) for runs in examples], first=EXAMPLES_FROM),
-        at_common_clocks(random_population(0, EXAMPLES_FROM, TWO_RUNS) if is_large else few_random_cases()),
+        at_common_clocks(random_population(0, EXAMPLES_FROM, TWO_RUNS)),
     )
     box = Box(project, in_a_file=True)
-    box.check_runs(runs, rebuilds=is_large)
+    box.check_runs(runs, rebuilds)
     # Every change says by what, that of a routing failure's report, too.
     history = project.query("select instance_uid, changed_by from {s}.resequencer__instance_history")
     report = instance_uid(f"{case_of('27')}.m/routing-failure")
