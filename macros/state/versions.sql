@@ -67,11 +67,11 @@
     struct(epoch, key, number, if({{ 'true' if are_all_generated else "message_id rlike '^[0-9a-f]{32}$'" }}, null, message_id) as id)
 {%- endmacro %}
 
-{% macro version_order(group) -%}
+{% macro version_order(group, place='place') -%}
     {#- The order of a sequence's places. A struct cannot sort a part downwards. -#}
     {%- set first, second = group.is_descending, (group.is_descending or false) != (group.differs_in_order or false) -%}
-    {%- if not group.is_ranked or not (first or second) -%}{%- do return('place') -%}{%- endif -%}
-    place.epoch, place.key.first {{ 'desc' if first }}, place.key.second {{ 'desc' if second }}, place.id
+    {%- if not group.is_ranked or not (first or second) -%}{%- do return(place) -%}{%- endif -%}
+    {{ place }}.epoch, {{ place }}.key.first {{ 'desc' if first }}, {{ place }}.key.second {{ 'desc' if second }}, {{ place }}.id
 {%- endmacro %}
 
 {% macro numbered_versions(versions, group, from='number') -%}

@@ -29,7 +29,8 @@
     {#- SQL for a hash of values of any type. It has 36 bits, so that a sum over many rows does not overflow. -#}
     shiftright(xxhash64(0
         {%- for value in values %},
-        isnull({{ value }}), binary(if(contains(typeof({{ value }}), '<'), {{ resequencer.exact_json('array(' ~ value ~ ')') }}, string({{ value }})))
+        isnull({{ value }}),
+        binary(if(contains(typeof({{ value }}), '<'), {{ resequencer.exact_json('array(' ~ value ~ ')') }}, string({{ value }})))
         {%- endfor %}
     ), 28)
 {%- endmacro %}

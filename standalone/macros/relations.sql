@@ -29,14 +29,6 @@
     {%- do exceptions.warn('Warning for ' ~ model.name ~ ': ' ~ text) -%}
 {%- endmacro %}
 
-{% macro analyzed_apart(query) -%}
-    {#-
-        The query as a relation. Spark gives up after 100 passes of its analyzer. Each nested select takes about two, and in Spark 3.5
-        each nested function takes one. A lateral subquery has its own count.
-    -#}
-    (select apart.* from values (1) as one_row, lateral ({{ query }}) as apart)
-{%- endmacro %}
-
 {% macro types_of_columns(relation) -%}
     {#- {name: type}, in the order of the columns. -#}
     {%- set types = {} -%}

@@ -25,11 +25,17 @@
 {%- endmacro %}
 
 {% macro struct_of(fields) -%}
-    {#- SQL for a struct of {name: SQL}. -#}
-    struct({% for name, sql in fields.items() -%}
+    {#- SQL for a struct of {name: SQL}. A needless alias is left out, because the text of a view has a limited length. -#}
+    {%- set items = [] -%}
+    {%- for name, sql in fields.items() -%}
         {%- set alias = resequencer.quoted_name(name) -%}
-        {{ sql }}{{ ' as ' ~ alias if sql not in [alias, 'own.' ~ alias] }}{{ ', ' if not loop.last }}
-    {%- endfor %})
+        {%- do items.append(sql if sql in [alias, 'payload.' ~ alias] else sql ~ ' as ' ~ alias) -%}
+    {%- endfor -%}
+    struct({{ items | join(', ') }})
+{%- endmacro %}
+
+{% macro struct_or_null(fields) -%}
+    {% if fields %}{{ resequencer.struct_of(fields) }}{% else %}boolean(null){% endif %}
 {%- endmacro %}
 
 {% macro names_where(conditions) -%}

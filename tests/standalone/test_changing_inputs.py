@@ -202,8 +202,7 @@ def test_a_time_gives_the_same_cursor_in_every_time_zone(user, session_settings,
     value = f"cast('2026-07-08 02:30:00.000001' as {type_})"
     session_settings({"spark.sql.session.timeZone": "America/New_York"})
     ((cursor,),) = user.rows("select " + user.compiled(call("load_number", repr(value)))[0])
-    asked = {"loaded_at": "at", "lookback": "1d"}
-    (is_read,) = user.compiled(call("is_from_cursor_on", cursor, type=type_, asked=asked))
+    (is_read,) = user.compiled(call("is_from_cursor_on", cursor, type=type_, loaded_at="at", lookback="1d"))
     times = ", ".join(
         f"cast({value} - interval 24 hours - interval {us} microseconds as {type_})" for us in (0, 1)
     )

@@ -105,8 +105,8 @@ def test_incremental_models_of_an_expiring_input_agree_with_the_oracle(user):
         query, wanted = result.node.compiled_code, by_the_oracle(*models["latest"], loads["latest"])
         for old, new in {
             "or one is not null": "or one.supplies is null",
-            "known || fresh": "fresh",
-            "struct(load, is_deleted, digest)": "struct(is_deleted, digest)",
+            "|| filter(truncates, one ->": "|| filter(truncates, one -> false and",
+            "struct(load, is_deleted, payload_hash)": "struct(is_deleted, payload_hash)",
         }.items():
             assert old in query
             assert found(user, "latest_state", f"({query.replace(old, new)})") - wanted, old

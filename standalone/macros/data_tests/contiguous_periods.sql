@@ -3,7 +3,8 @@
     model, sequence_columns=['sequence_id'], from_column='valid_from', to_column='valid_to', order_by=none, may_restart=false
 ) %}
 
-{%- set names = resequencer.types_of_columns(model) if order_by and execute and flags.WHICH in ['test', 'build'] and not resequencer.is_cte(model) else {} %}
+{%- set is_stored = execute and flags.WHICH in ['test', 'build'] and not resequencer.is_cte(model) %}
+{%- set names = resequencer.types_of_columns(model) if order_by and is_stored else {} %}
 {%- set is_of_ruleset = '_version' in names and 'has_gaps' in names %}
 {%- set epoch = '_version.epoch' if is_of_ruleset else 'true' %}
 
@@ -16,7 +17,8 @@ with windowed as (
         lead({{ from_column }}) over in_order as next_from,
         struct({{ sequence_columns | join(', ') }}) as sequence_,
         -- A ruleset's keys restart with each epoch, and the text of a key with two parts has no order.
-        lead({{ epoch }}) over in_order <=> {{ epoch }} {{ "and typeof(" ~ from_column ~ ") <> 'string'" if is_of_ruleset }} as has_direction
+        lead({{ epoch }}) over in_order <=> {{ epoch }}
+            {{ "and typeof(" ~ from_column ~ ") <> 'string'" if is_of_ruleset }} as has_direction
     from {{ model }}
     window in_order as (
         partition by {{ sequence_columns | join(', ') }} order by {{ order_by or from_column }} asc, {{ to_column }} asc nulls last

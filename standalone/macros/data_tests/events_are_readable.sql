@@ -8,7 +8,9 @@ with counted as (
     -- One row per fault, and per absent column. The empty name counts the live rows. A view is read only once.
     select _fault.is_absent, _fault.text, count(*) as row_count
     from {{ model }}
-    lateral view outer explode(if(is_deleted, array(), transform(absent_columns || array(''), name -> (true as is_absent, name as text)) || array(
+    lateral view outer explode(if(is_deleted, array(), transform(
+        absent_columns || array(''), name -> (true as is_absent, name as text)
+    ) || array(
         {%- for name in types if types[name] == 'timestamp' and name not in may_be_in_1970 %}
         {%- set us = 'unix_micros(' ~ resequencer.quoted_name(name) ~ ')' %}
         -- A time with the wrong unit has a fraction of a second. Real times of those months rarely do.

@@ -58,7 +58,8 @@ reported as (
         {% endfor -%}
         gaps.gap_start,
         gaps.gap_end,
-        sum(cast(least(missing.range_end, gaps.gap_end) as decimal(20, 0)) - greatest(missing.range_start, gaps.gap_start) + {{ step }}) as reported
+        sum(cast(least(missing.range_end, gaps.gap_end) as decimal(20, 0))
+            - greatest(missing.range_start, gaps.gap_start) + {{ step }}) as reported
     from gaps
     left join {{ missing_ranges }} as missing
         on {% for column in sequence_columns -%}

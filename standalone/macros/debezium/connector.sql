@@ -1,55 +1,79 @@
 {% macro connector_settings(connector, columns) -%}
-    {#- The settings that decide how values are read. No other key or value leaves this macro, because it may be a credential. -#}
-    {%- if connector is not none and connector is not mapping -%}
-        {%- do exceptions.raise_compiler_error("The argument connector must be a mapping such as {'decimal.handling.mode': 'string'}.") -%}
-    {%- endif -%}
-    {%- set given = {} -%}
-    {%- for name, value in (connector.config if connector and connector.config is mapping else connector or {}).items() -%}
-        {%- set prefix = '^(debezium[.](source[.]|format[.](value[.])?)?|(value[.])?converter[.])' -%}
-        {%- do given.update({modules.re.sub(prefix, '', name | string): value | string | trim}) -%}
+    {#-
+        The `settings` that decide how values are read, under the connector's own names. `connector.class` is the database's name here.
+        No other key or value leaves this macro, because it may be a credential.
+    -#}
+    {%- set given, settings = resequencer._given_settings(connector), {} -%}
+    {#- The first choice is the default. -#}
+    {%- for name, choices in {
+        'decimal.handling.mode': ['precise', 'string', 'double'],
+        'decimal.format': ['base64', 'numeric'],
+        'time.precision.mode': ['adaptive', 'adaptive_time_microseconds', 'connect', 'isostring', 'microseconds', 'nanoseconds'],
+        'binary.handling.mode': ['bytes', 'base64', 'base64-url-safe', 'hex'],
+        'bigint.unsigned.handling.mode': ['long', 'precise'],
+        'money.fraction.digits': ['2', '0', '1', '3', '4'],
+    }.items() -%}
+        {%- do settings.update({name: given.get(name, choices[0]) | lower}) -%}
+        {%- do resequencer.check_argument(settings[name] in choices, "connector['" ~ name ~ "']", settings[name], 'one of ' ~ choices) -%}
     {%- endfor -%}
 
-    {%- set settings = {} -%}
-    {%- for short, name, choices in [
-        ['decimals', 'decimal.handling.mode', ['precise', 'string', 'double']],
-        ['decimal_format', 'decimal.format', ['base64', 'numeric']],
-        ['times', 'time.precision.mode', ['adaptive', 'adaptive_time_microseconds', 'connect', 'isostring', 'microseconds', 'nanoseconds']],
-        ['bytes', 'binary.handling.mode', ['bytes', 'base64', 'base64-url-safe', 'hex']],
-        ['unsigned', 'bigint.unsigned.handling.mode', ['long', 'precise']],
-        ['money_scale', 'money.fraction.digits', ['2', '0', '1', '3', '4']],
-    ] -%}
-        {%- do settings.update({short: given.get(name, choices[0]) | lower}) -%}
-        {%- do resequencer.check_argument(settings[short] in choices, "connector['" ~ name ~ "']", settings[short], 'one of ' ~ choices) -%}
-    {%- endfor -%}
     {%- set class = given.get('connector.class', '').split('.') | last | lower | replace('connector', '') -%}
+    {%- do settings.update({'connector.class': ''}) -%}
     {%- for database, entry in resequencer.debezium_databases().items() if class in entry.connectors -%}
-        {%- do settings.update({'database': database}) -%}
+        {%- do settings.update({'connector.class': database}) -%}
     {%- endfor -%}
-    {%- do settings.update({
-        'placeholder': given.get('unavailable.value.placeholder') or given.get('toasted.value.placeholder') or '__debezium_unavailable_value'
-    }) -%}
+    {%- set placeholder = given.get('unavailable.value.placeholder') or given.get('toasted.value.placeholder') -%}
+    {%- do settings.update({'unavailable.value.placeholder': placeholder or '__debezium_unavailable_value'}) -%}
 
     {%- do resequencer._refuse_connector_settings(given, columns.values() | join(' ') | lower) -%}
     {%- do return(settings) -%}
 {%- endmacro %}
 
+{% macro _given_settings(connector) -%}
+    {#- The settings as text, without the prefixes of Debezium Server and of the converter. Kafka Connect puts them under `config`. -#}
+    {%- if connector is none -%}
+        {%- do return({}) -%}
+    {%- elif connector is not mapping -%}
+        {%- do exceptions.raise_compiler_error("The argument connector must be a mapping such as {'decimal.handling.mode': 'string'}.") -%}
+    {%- elif connector.config is mapping -%}
+        {%- do return(resequencer._given_settings(connector.config)) -%}
+    {%- endif -%}
+    {%- set prefix, given = '^(debezium[.](source[.]|format[.](value[.])?)?|(value[.])?converter[.])', {} -%}
+    {%- for name, value in connector.items() -%}
+        {%- do given.update({modules.re.sub(prefix, '', name | string): value | string | trim}) -%}
+    {%- endfor -%}
+    {%- do return(given) -%}
+{%- endmacro %}
+
 {% macro _refuse_connector_settings(given, types) -%}
-    {%- set as_text = 'Fix: declare the affected columns as text, convert them in the next model, and leave this setting out.' -%}
+    {#- Each refusal has a pattern of names, a pattern of values, and the problem. -#}
+    {%- set converts = 'changes the encoding of values.'
+        ~ ' Fix: declare the affected columns as text, convert them in the next model, and leave this setting out.' -%}
+    {%- set placeholders = '(unavailable|toasted).value.placeholder' -%}
+    {%- set other_placeholder = 'is not supported in hex, or with array columns. Fix: keep its default.' -%}
     {%- set refusals = [
         ['skipped.operations', '.*[cud].*', 'drops changes. Fix: set it to none.'],
-        ['transforms[.].*[.]delete(.tombstone)?.handling.mode', 'drop|none|tombstone|delete-to-tombstone', 'drops deletes. Fix: set it to rewrite.'],
-        ['transforms[.].*[.]add.fields.prefix', '(?!__$).*', 'renames the fields of flattened events. Fix: keep the prefix __.'],
-        ['transforms[.].*[.]type', '.*[.](timestampconverter|timezoneconverter|cast)([$]value)?', 'changes the encoding of values. ' ~ as_text],
-        ['event.processing.failure.handling.mode', 'skip|warn|ignore', 'drops changes. Fix: set it to fail.'],
-        ['converters', '.+', 'changes the encoding of values. ' ~ as_text],
         [
-            '(unavailable|toasted).value.placeholder', '(?!__debezium_unavailable_value$).+' if '[]' in types else 'hex:.*',
-            'is not supported in hex, or with array columns. Fix: keep its default.'
+            'transforms[.].*[.]delete(.tombstone)?.handling.mode', 'drop|none|tombstone|delete-to-tombstone',
+            'drops deletes. Fix: set it to rewrite.'
         ],
-    ] + ([['interval.handling.mode', 'string', 'sends intervals as text. Fix: declare them as text.']] if 'interval' in types else []) -%}
+        ['transforms[.].*[.]add.fields.prefix', '(?!__$).*', 'renames the fields of flattened events. Fix: keep the prefix __.'],
+        ['transforms[.].*[.]type', '.*[.](timestampconverter|timezoneconverter|cast)([$]value)?', converts],
+        ['event.processing.failure.handling.mode', 'skip|warn|ignore', 'drops changes. Fix: set it to fail.'],
+        ['converters', '.+', converts],
+        [placeholders, 'hex:.*', other_placeholder],
+    ] -%}
+    {%- if '[]' in types -%}
+        {%- do refusals.append([placeholders, '(?!__debezium_unavailable_value$).+', other_placeholder]) -%}
+    {%- endif -%}
+    {%- if 'interval' in types -%}
+        {%- do refusals.append(['interval.handling.mode', 'string', 'sends intervals as text. Fix: declare them as text.']) -%}
+    {%- endif -%}
     {%- for name in given -%}
-        {%- for names, values, problem in refusals if modules.re.fullmatch(names, name) and modules.re.fullmatch(values, given[name] | lower) -%}
-            {%- do exceptions.raise_compiler_error("The connector's setting " ~ name ~ ' ' ~ problem) -%}
+        {%- for names, values, problem in refusals -%}
+            {%- if modules.re.fullmatch(names, name) and modules.re.fullmatch(values, given[name] | lower) -%}
+                {%- do exceptions.raise_compiler_error("The connector's setting " ~ name ~ ' ' ~ problem) -%}
+            {%- endif -%}
         {%- endfor -%}
     {%- endfor -%}
 {%- endmacro %}

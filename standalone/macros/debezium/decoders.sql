@@ -1,4 +1,7 @@
-{#- Each decoder takes SQL for an array of values with their `text`, their `encoding` and the `scale` of the result. A bad value gives null. -#}
+{#-
+    Each decoder takes SQL for an array of values with their `text`, their `encoding` and the `scale` of the result.
+    A bad value gives null.
+-#}
 
 {% macro decoded_numbers(values) -%}
     {#-
@@ -8,7 +11,8 @@
     {%- set with_bytes -%}
         transform({{ values }}, one -> case
             when startswith(one.text, '{') then (
-                one, hex(try_to_binary(get_json_object(one.text, '$.value'), 'base64')) as bytes, try_cast(get_json_object(one.text, '$.scale') as int) as shift
+                one, hex(try_to_binary(get_json_object(one.text, '$.value'), 'base64')) as bytes,
+                try_cast(get_json_object(one.text, '$.scale') as int) as shift
             )
             when startswith(one.encoding, 'Decimal') and not endswith(one.text, ' ') then (
                 one, coalesce(hex(if(length(one.text) % 4 = 0, try_to_binary(one.text, 'base64'), null)), '') as bytes,
@@ -25,7 +29,8 @@
         end || if(sent.shift = 0, '', 'E' || string(-sent.shift)) as text))
     {%- endset -%}
     transform({{ as_text }}, one -> case
-        when one.scale is null or endswith(one.text, 'E-' || string(one.scale)) and not contains(one.text, '.') or one.text rlike '^[-0.]+(E|$)'
+        when one.scale is null or endswith(one.text, 'E-' || string(one.scale)) and not contains(one.text, '.')
+            or one.text rlike '^[-0.]+(E|$)'
             or length(regexp_extract(one.text, '[.]([0-9]*)')) - length(regexp_extract(replace(one.text, '.'), '(0*)([eE]|$)'))
             - coalesce(try_cast(regexp_extract(one.text, '[eE](.*)') as smallint), 0) <= one.scale then one.text
     end)
@@ -56,7 +61,8 @@
     {#- A time of day as text. In MySQL it may also be a duration of up to 839 hours. -#}
     transform({{ resequencer._microseconds(values, "'1970-01-01T' || replace(one.text, 'Z') || 'Z'") }}, us -> case
         when us between -3020400000000 and 3020400000000 then replace(format_string(
-            '%s%02d:%02d:%02d.%06d', if(us < 0, '-', ''), abs(us) div 3600000000, abs(us) div 60000000 % 60, abs(us) div 1000000 % 60, abs(us) % 1000000
+            '%s%02d:%02d:%02d.%06d', if(us < 0, '-', ''),
+            abs(us) div 3600000000, abs(us) div 60000000 % 60, abs(us) div 1000000 % 60, abs(us) % 1000000
         ), '.000000')
     end)
 {%- endmacro %}

@@ -1,4 +1,11 @@
-{% macro warn_of_first_mistakes(events) -%}
+{% macro check_debezium_input(spec, feed, previous_run) -%}
+    {%- if resequencer.can_check_input(feed.relation, [feed.events.value] + feed.events.order_by) -%}
+        {%- do resequencer.check_changes(feed.relation ~ ' where true', {}, feed.events.order_by) -%}
+        {%- do resequencer._warn_of_first_mistakes(feed.events) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _warn_of_first_mistakes(events) -%}
     {#- Decodes a sample of the table's events before the model is created. Only a suspicion or a wildcard causes a further query. -#}
     {%- set sample = resequencer._sample_of_events(events) -%}
     {%- if sample.get('fault') -%}
@@ -8,10 +15,14 @@
     {%- if not sample.event_count -%}
         {%- set others = resequencer._tables_of_events(dict(events, tables=[]), 'limit 10000') -%}
         {%- if others -%}
-            {%- do resequencer.warn_of_input('No event matches table=' ~ events.tables ~ '. Fix: give one of ' ~ others[:20] | join(', ') ~ '.') -%}
+            {%- do resequencer.warn_of_input(
+                'No event matches table=' ~ events.tables ~ '. Fix: give one of ' ~ others[:20] | join(', ') ~ '.'
+            ) -%}
         {%- endif -%}
     {%- elif events.tables and not sample.names_table -%}
-        {%- do resequencer.warn_of_input('The events name no table, so all are read. Fix: leave out the argument table, and filter the input by topic in a view.') -%}
+        {%- do resequencer.warn_of_input(
+            'The events name no table, so all are read. Fix: leave out the argument table, and filter the input by topic in a view.'
+        ) -%}
     {%- elif '*' in events.tables | join -%}
         {%- do log(model.name ~ ' reads these tables: ' ~ resequencer._tables_of_events(events) | join(', '), info=true) -%}
     {%- elif sample.is_snapshot and events.tables -%}
@@ -19,18 +30,23 @@
     {%- endif -%}
 
     {%- if sample.get('names_table') and not sample.names_schema and '.' in events.tables | join -%}
-        {%- do resequencer.warn_of_input('The events name no schema, so table=' ~ events.tables ~ ' matches every schema. Fix: add schema or db to add.fields.') -%}
+        {%- do resequencer.warn_of_input(
+            'The events name no schema, so table=' ~ events.tables ~ ' matches every schema. Fix: add schema or db to add.fields.'
+        ) -%}
     {%- endif -%}
     {%- if 'offset' in events.order_by[:1] | join | lower and (events.tables[1:] or '*' in events.tables | join) -%}
         {%- do resequencer.warn_of_input('Offsets do not order the changes of several topics. Fix: begin order_by with a time.') -%}
     {%- endif -%}
     {%- if sample.get('lacks_deletes') -%}
         {%- do resequencer.warn_of_input(
-            "The flattened events carry no deletes, so deleted rows stay. Fix: set the transform's delete.tombstone.handling.mode to rewrite."
+            "The flattened events carry no deletes, so deleted rows stay."
+            ~ " Fix: set the transform's delete.tombstone.handling.mode to rewrite."
         ) -%}
     {%- endif -%}
     {%- if sample.get('shares_key') -%}
-        {%- do resequencer.warn_of_input('Different rows of one snapshot share key=' ~ events.key ~ '. Fix: give all columns of the primary key.') -%}
+        {%- do resequencer.warn_of_input(
+            'Different rows of one snapshot share key=' ~ events.key ~ '. Fix: give all columns of the primary key.'
+        ) -%}
     {%- endif -%}
     {%- for column in events.columns if sample.get('fields') -%}
         {%- do resequencer._warn_of_column(column, sample.columns[loop.index0], sample.fields, events) -%}
@@ -38,8 +54,12 @@
 {%- endmacro %}
 
 {% macro _sample_of_events(events) -%}
-    {%- set envelopes = resequencer.analyzed_apart(resequencer.debezium_envelopes(events.debezium_events, events) ~ ' limit 2000') -%}
-    {%- set snapshot_key = ('_table, ' if events.order_by else '_log, _table, ') ~ resequencer.struct_of(resequencer.named_columns(events.key)) -%}
+    {%- set envelopes = resequencer.lateral_subquery(resequencer.debezium_envelopes(events.debezium_events, events) ~ ' limit 2000') -%}
+    {%- set snapshot_key -%}
+        {% if not events.order_by %}_log, {% endif %}_table, {{ resequencer.struct_of(resequencer.named_columns(events.key)) }}
+    {%- endset -%}
+    {%- set of_columns = [] -%}
+    {%- for column in events.columns -%}{%- do of_columns.append(resequencer._sample_of_column(column)) -%}{%- endfor -%}
     {%- set query -%}
         select to_json(struct(
             count(*) as event_count,
@@ -54,7 +74,7 @@
             size(collect_set(if(_op = 'r' and _log is not null, xxhash64({{ snapshot_key }}, string(_fields)), null)))
             > size(collect_set(if(_op = 'r' and _log is not null, xxhash64({{ snapshot_key }}), null))) as shares_key,
             array_distinct(flatten(collect_set(map_keys(_fields)))) as fields,
-            array({% for column in events.columns %}{{ resequencer._sample_of_column(column) }}{{ ', ' if not loop.last }}{% endfor %}) as columns
+            array({{ of_columns | join(', ') }}) as columns
         ))
         from ({{ resequencer.decoded_events(envelopes, events, stops=false) }})
     {%- endset -%}
@@ -83,12 +103,18 @@
         {#- The column may have been added after the sample. -#}
         {%- if not resequencer._tables_of_events(events, 'where map_contains_key(_fields, ' ~ resequencer.sql_text(name) ~ ') limit 1') -%}
             {%- set others = fields | reject('in', events.types) | list -%}
-            {%- do resequencer.warn_of_input('The column ' ~ name ~ ' is in no event. Fix: check its spelling and case. The events also have ' ~ others[:20] ~ '.') -%}
+            {%- do resequencer.warn_of_input(
+                'The column ' ~ name ~ ' is in no event. Fix: check its spelling and case. The events also have ' ~ others[:20] ~ '.'
+            ) -%}
         {%- endif -%}
     {%- elif found.is_unreadable -%}
-        {%- set setting = {'decimal': 'decimal.handling.mode', 'binary': 'binary.handling.mode', 'time': 'connector.class', 'timestamp': 'time.precision.mode'} -%}
+        {%- set setting = {
+            'decimal': 'decimal.handling.mode', 'binary': 'binary.handling.mode',
+            'time': 'connector.class', 'timestamp': 'time.precision.mode',
+        } -%}
         {%- do resequencer.warn_of_input(
-            'Most values of ' ~ name ~ ' cannot be read as ' ~ type ~ ', such as ' ~ found.example[1:-1] ~ ". Fix: give the database's exact type"
+            'Most values of ' ~ name ~ ' cannot be read as ' ~ type ~ ', such as ' ~ found.example[1:-1]
+            ~ ". Fix: give the database's exact type"
             ~ (', or pass ' ~ setting[column.kind] ~ ' in connector.' if column.kind in setting else '.')
         ) -%}
     {%- elif found.get('is_too_early') -%}
@@ -97,8 +123,10 @@
             ~ ". Fix: give the database's exact type, such as " ~ column.kind ~ '(3),'
             ~ " or pass connector={'time.precision.mode': 'connect'}."
         ) -%}
-    {%- elif found.get('is_hex') and events.settings.bytes != 'hex' -%}
-        {%- do resequencer.warn_of_input('All values of ' ~ name ~ " look like hex. Fix: pass connector={'binary.handling.mode': 'hex'}.") -%}
+    {%- elif found.get('is_hex') and events.settings['binary.handling.mode'] != 'hex' -%}
+        {%- do resequencer.warn_of_input(
+            'All values of ' ~ name ~ " look like hex. Fix: pass connector={'binary.handling.mode': 'hex'}."
+        ) -%}
     {%- endif -%}
 {%- endmacro %}
 

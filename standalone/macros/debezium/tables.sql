@@ -15,8 +15,9 @@
     not ({{ event }} like '%"source"%"table"%"op"%' or contains({{ event }}, '"__table"'))
 {%- endmacro %}
 
-{% macro with_checked_tables(truncates, events) -%}
+{% macro with_checked_tables(truncates, feed) -%}
     {#- Stops if one name matches two schemas, unless the schema has a wildcard. The scopes name all tables that any run has read. -#}
+    {%- set events = feed.events -%}
     select * from ({{ truncates }})
     where forall(truncates.scope, one -> forall(truncates.scope, other -> if(
         one > other and {% if events.tables -%}
@@ -38,17 +39,22 @@
         true
     {%- elif events.truncate_scope == 'own_table' -%}
         case
-            when one.place is null or array_contains(extra.origin.tables, one.scope) then true
-            when place.step = 0 and next_place is null and forall(extra.origin.tables, name -> startswith(one.scope, name || '_')) then raise_error(concat(
+            when one.sort_key is null or array_contains(extra.origin.tables, one.scope) then true
+            when sort_key.step = 0 and next_sort_key is null
+                and forall(extra.origin.tables, name -> startswith(one.scope, name || '_')) then raise_error(concat(
                 one.scope, ' was truncated, but a snapshot of ', extra.origin.tables[0], ' does not say which rows it had.',
                 ' Fix: take a snapshot of the partitions, give only those in table, and rebuild the model.'
             ))
         end
     {%- else -%}
-        if(one.place is null or arrays_overlap(extra.origin.tables, filter(truncates, other -> other.place = one.place).scope), true, raise_error(concat(
-            one.scope, ' was truncated, and ', extra.origin.tables[0], ' was not. Fix: pass truncate_scope to debezium():',
-            ' own_table for partitions, or all_tables for a renamed table.'
-        )))
+        case
+            when one.sort_key is null then true
+            when arrays_overlap(extra.origin.tables, filter(truncates, other -> other.sort_key = one.sort_key).scope) then true
+            else raise_error(concat(
+                one.scope, ' was truncated, and ', extra.origin.tables[0], ' was not. Fix: pass truncate_scope to debezium():',
+                ' own_table for partitions, or all_tables for a renamed table.'
+            ))
+        end
     {%- endif -%}
 {%- endmacro %}
 

@@ -3,25 +3,21 @@
         Adds the declared columns to the envelopes. A bad value is null, and a bad key `stops` the query.
         A view's text has a limited length. So each decoder is written once, and fills an array for all its columns.
     -#}
-    {%- set groups, values, of_arrays = {}, {}, [] -%}
-    {%- for column in events.columns if column.is_array -%}{%- do of_arrays.append(resequencer._decoder_of(column)) -%}{%- endfor -%}
+    {%- set groups, values = {}, {} -%}
+    {%- for column in events.columns if resequencer._decoder_of(column) -%}
+        {%- set group = '_' ~ resequencer._decoder_of(column) ~ 's' -%}
+        {%- do groups.update({group: groups.get(group, []) + [column]}) -%}
+    {%- endfor -%}
     {%- for column in events.columns -%}
-        {%- set text, decoder = '_sent[' ~ resequencer.sql_text(column.name) ~ ']', resequencer._decoder_of(column) -%}
-        {%- set items = 'from_json(' ~ text ~ ", 'array<string>')" -%}
-        {%- set group = '_' ~ decoder ~ 's' -%}
-        {%- set decoded = group ~ '[' ~ groups.get(group, []) | length ~ ']' ~ ('[0]' if decoder in of_arrays and not column.is_array else '')
-            if decoder else items if column.is_array else text -%}
-        {%- if decoder -%}{%- do groups.update({group: groups.get(group, []) + [column]}) -%}{%- endif -%}
-        {%- set value -%}
-            {%- if column.is_array and column.kind != 'string' -%}
-                {%- set typed = 'transform(' ~ decoded ~ ', _item -> ' ~ resequencer._typed_value('_item', column, events) ~ ')' -%}
-                if(size(array_compact({{ typed }})) = size(array_compact({{ items }})), {{ typed }}, null)
-            {%- else -%}
-                {{ resequencer._typed_value(decoded, column, events) }}
-            {%- endif -%}
-        {%- endset -%}
-        {%- set error = 'raise_error(' ~ resequencer.sql_text(resequencer.unreadable_key_error(column.name)) ~ " || left(nvl(to_json(_fields), ''), 1000))" -%}
-        {%- do values.update({column.name: 'coalesce(' ~ value ~ ", if(_op = 't', null, " ~ error ~ '))' if stops and column.name in events.key else value}) -%}
+        {%- set value = resequencer._value_of_column(column, groups, events) -%}
+        {%- if stops and column.name in events.key -%}
+            {%- set value -%}
+                coalesce({{ value }}, if(_op = 't', null, raise_error(
+                    {{ resequencer.sql_text(resequencer.unreadable_key_error(column.name)) }} || left(nvl(to_json(_fields), ''), 1000)
+                )))
+            {%- endset -%}
+        {%- endif -%}
+        {%- do values.update({column.name: value}) -%}
     {%- endfor -%}
     {%- set field = 'name string, parameters struct<scale string>' -%}
     select {% for name in values %}{{ values[name] }} as {{ resequencer.quoted_name(name) }}, {% endfor %}*
@@ -39,7 +35,9 @@
             )) as _sent,
             map_from_entries(transform(
                 from_json(_schema, 'array<struct<field string, {{ field }}, items struct<{{ field }}>>>'),
-                one -> (one.field, concat_ws('', substring_index(nvl(one.items.name, one.name), '.', -1), one.parameters.scale, one.items.parameters.scale))
+                one -> (one.field, concat_ws(
+                    '', substring_index(nvl(one.items.name, one.name), '.', -1), one.parameters.scale, one.items.parameters.scale
+                ))
             )) as _encodings
         ))) of_event
     )
@@ -49,29 +47,42 @@
     {%- do return('A change event has no readable key ' ~ name ~ '. Fix: correct the arguments, or filter it out of the input: ') -%}
 {%- endmacro %}
 
-{% macro debezium_notes(events) -%}
+{% macro debezium_diagnostics(events) -%}
     {#- The result's columns that name the faults of a row. -#}
+    {%- set unread_types = [] -%}
+    {%- for column in events.columns -%}
+        {%- set type_if_null -%}
+            {%- if column.kind == 'string' and not column.is_array -%}
+                null
+            {%- else -%}
+                nvl2({{ resequencer.quoted_name(column.name) }}, null, {{ resequencer.sql_text(events.types[column.name]) }})
+            {%- endif -%}
+        {%- endset -%}
+        {%- do unread_types.append(type_if_null) -%}
+    {%- endfor -%}
     {%- set read_error -%}
-        nullif(concat_ws('; ', transform(array(
-            {%- for column in events.columns -%}
-            {{ 'null' if column.kind == 'string' and not column.is_array
-                else 'nvl2(' ~ resequencer.quoted_name(column.name) ~ ', null, ' ~ resequencer.sql_text(events.types[column.name]) ~ ')' }}
-            {{- ', ' if not loop.last }}
-            {%- endfor -%}
-        ), (_type, _at) -> _names[_at] || ' cannot be read as ' || _type || ': ' || left(rtrim(_sent[_names[_at]]), 200))), '')
+        nullif(concat_ws('; ', transform(
+            array({{ unread_types | join(', ') }}),
+            (_type, _at) -> _names[_at] || ' cannot be read as ' || _type || ': ' || left(rtrim(_sent[_names[_at]]), 200)
+        )), '')
     {%- endset -%}
     {%- do return({'absent_columns': 'array_except(_names, map_keys(_fields))', 'read_error': read_error}) -%}
 {%- endmacro %}
 
 {% macro placeholder_flags(events) -%}
     {#- SQL for an array with a flag for each column of `events.large`: whether PostgreSQL has left out its unchanged value. -#}
-    transform(array({{ resequencer.text_literals(events.large or ['']) }}), name -> {{ resequencer._is_placeholder('_fields[name]', events) }})
+    transform(
+        array({{ resequencer.text_literals(events.large or ['']) }}), name -> {{ resequencer._is_placeholder('_fields[name]', events) }}
+    )
 {%- endmacro %}
 
 {% macro _is_placeholder(text, events) -%}
-    {%- set word = resequencer.sql_text(events.settings.placeholder) -%}
+    {%- set word = resequencer.sql_text(events.settings['unavailable.value.placeholder']) -%}
     {%- set has_arrays = events.columns | selectattr('is_array') | list -%}
-    ({{ 'if(startswith(' ~ text ~ ", '['), regexp_replace(" ~ text ~ ", '[^!-~]', ''), " ~ text ~ ')' if has_arrays else text }} in (
+    {%- if has_arrays -%}
+        {%- set text -%}if(startswith({{ text }}, '['), regexp_replace({{ text }}, '[^!-~]', ''), {{ text }}){%- endset -%}
+    {%- endif -%}
+    ({{ text }} in (
         {{ word }}, to_json(map({{ word }}, {{ word }}))
         {%- if events.columns | selectattr('kind', 'eq', 'binary') | list %}, base64({{ word }}), lower(hex({{ word }})){% endif %}
         {%- if has_arrays %},
@@ -82,22 +93,46 @@
 {%- endmacro %}
 
 {% macro _decoder_of(column) -%}
-    {%- do return(
-        '' if column.kind in ['string', 'boolean', 'binary', 'bits']
-        else 'instant' if column.kind in ['date', 'timestamp'] else 'time' if column.kind == 'time' else 'number'
-    ) -%}
+    {%- if column.kind in ['string', 'boolean', 'binary', 'bits'] -%}{%- do return('') -%}{%- endif -%}
+    {%- do return({'date': 'instant', 'timestamp': 'instant', 'time': 'time'}.get(column.kind, 'number')) -%}
+{%- endmacro %}
+
+{% macro _value_of_column(column, groups, events) -%}
+    {#- A group with an array column holds an array for each of its columns. -#}
+    {%- set text, group = '_sent[' ~ resequencer.sql_text(column.name) ~ ']', '_' ~ resequencer._decoder_of(column) ~ 's' -%}
+    {%- set items = 'from_json(' ~ text ~ ", 'array<string>')" -%}
+    {%- set decoded -%}
+        {%- if group in groups -%}
+            {{ group }}[{{ (groups[group] | map(attribute='name') | list).index(column.name) }}]
+            {%- if not column.is_array and groups[group] | selectattr('is_array') | list %}[0]{% endif -%}
+        {%- elif column.is_array -%}
+            {{ items }}
+        {%- else -%}
+            {{ text }}
+        {%- endif -%}
+    {%- endset -%}
+    {%- if column.is_array and column.kind != 'string' -%}
+        {%- set typed = 'transform(' ~ decoded ~ ', _item -> ' ~ resequencer._typed_value('_item', column, events) ~ ')' -%}
+        if(size(array_compact({{ typed }})) = size(array_compact({{ items }})), {{ typed }}, null)
+    {%- else -%}
+        {{ resequencer._typed_value(decoded, column, events) }}
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro _decoded_group(columns) -%}
     {#- The schema of an event decides a value's encoding. Without one, the declared type and the connector's settings do. -#}
-    {%- set name = resequencer._decoder_of(columns[0]) -%}
-    {%- set decoder = {'number': resequencer.decoded_numbers, 'instant': resequencer.decoded_instants, 'time': resequencer.decoded_times}[name] -%}
-    {%- set listed -%}
-        array({% for column in columns -%}
-            array({{ resequencer.sql_text(column.name) }}, {{ column.encoding }}{{ ", '" ~ column.scale ~ "'" if column.scale is not none }})
-            {{- ', ' if not loop.last }}
-        {%- endfor %})
-    {%- endset -%}
+    {%- set name, entries = resequencer._decoder_of(columns[0]), [] -%}
+    {%- set decoder = {
+        'number': resequencer.decoded_numbers, 'instant': resequencer.decoded_instants, 'time': resequencer.decoded_times,
+    }[name] -%}
+    {%- for column in columns -%}
+        {%- set entry -%}
+            array({{ resequencer.sql_text(column.name) }}, {{ column.encoding }}
+            {%- if column.scale is not none %}, '{{ column.scale }}'{% endif %})
+        {%- endset -%}
+        {%- do entries.append(entry) -%}
+    {%- endfor -%}
+    {%- set listed = 'array(' ~ entries | join(', ') ~ ')' -%}
     {%- set of_schema = '_encodings[listed[0]]' if name == 'number' else "nullif(_encodings[listed[0]], '')" -%}
     {%- set facts = 'coalesce(' ~ of_schema ~ ', listed[1]) as encoding, int(get(listed, 2)) as scale' -%}
     {%- set arrays = columns | selectattr('is_array') | map(attribute='name') | list -%}
@@ -122,7 +157,7 @@
         timestamp_micros({{ decoded }})
     {%- elif column.kind == 'date' -%}
         date_from_unix_date(int(floor({{ decoded }} / 86400000000BD)))
-    {%- elif column.kind == 'binary' and events.settings.bytes == 'hex' -%}
+    {%- elif column.kind == 'binary' and events.settings['binary.handling.mode'] == 'hex' -%}
         try_to_binary({{ decoded }}, 'hex')
     {%- elif column.kind in ['binary', 'bits'] -%}
         try_to_binary(translate({{ decoded }}, '-_', '+/'), 'base64')

@@ -22,7 +22,8 @@
         -- A new copy may take the key of another. No key ever vanishes, so a merge needs no delete.
         -- With a collation, each spelling of a sequence counts its own copies.
         {{ resequencer.row_key_of('sequence_key', 'number', 'row_number() over (
-            partition by sequence_hash, sequence_key, number, if(' ~ resequencer.is_collated('sequence_key') ~ ', to_json(sequence_key), null)
+            partition by sequence_hash, sequence_key, number,
+                if(' ~ resequencer.is_collated('sequence_key') ~ ', to_json(sequence_key), null)
             order by arrival
         )') }} as {{ row_key }}
         {%- endif %}

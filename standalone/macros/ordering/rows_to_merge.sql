@@ -44,7 +44,8 @@
         union all
         select
             {{ rule.sequence_key }}, regexp_replace({{ row_key }}, ':[0-9]+}$', ':1}'),
-            int(replace(substring_index({{ row_key }}, ':', -1), '}')), -{{ resequencer.checksum_of(columns) }}, {{ prefix }}verdict = 'pending'
+            int(replace(substring_index({{ row_key }}, ':', -1), '}')),
+            -{{ resequencer.checksum_of(columns) }}, {{ prefix }}verdict = 'pending'
         from {{ this }}
     )
     group by _sequence, first_key
@@ -62,7 +63,8 @@
         struct(
             {{ sequence }} as sequence,
             if(
-                regexp_replace(string({{ sequence }}), '^', '') <> string({{ sequence }}) and contains(to_json({{ sequence }}), string(x'EFBFBD')),
+                regexp_replace(string({{ sequence }}), '^', '') <> string({{ sequence }})
+                and contains(to_json({{ sequence }}), string(x'EFBFBD')),
                 hex(string({{ sequence }})), null
             ) as bytes,
             {{ number }} as number,

@@ -19,7 +19,8 @@
         last_number as {{ prefix }}last_number,
         first_number is not null and last_number is not null and missing_count = 0 as {{ prefix }}is_complete,
         -- A sequence closes when its last number is both known and reached.
-        timestamp_micros(if({{ 'reached_us is null' if arrived_at else 'true' }}, null, greatest(reached_us, announced_us))) as {{ prefix }}closed_at
+        timestamp_micros(if({{ 'reached_us is null' if arrived_at else 'true' }}, null, greatest(reached_us, announced_us)))
+            as {{ prefix }}closed_at
     from (
         select
             sequence_key,

@@ -1,5 +1,8 @@
 {% macro check_valid_rows(relation, rule, stops=false) -%}
-    {#- Warns if the input has rows and none is valid. A result that would not show the failures `stops` instead. Returns whether it could check. -#}
+    {#-
+        Warns if the input has rows and none is valid. A result that would not show the failures `stops` instead.
+        Returns whether it could check.
+    -#}
     {%- if not resequencer.can_check_input(relation, rule.sequence + [rule.number, rule.arrived_at, rule.is_last, rule.total]) -%}
         {%- do return(false) -%}
     {%- endif -%}
@@ -33,7 +36,8 @@
 
 {% macro _fixes_of_faults(rule) -%}
     {%- do return({
-        'no_arrival_time': 'give a timestamp or ISO 8601 text in the argument arrived_at, such as timestamp_millis(' ~ rule.arrived_at ~ ').',
+        'no_arrival_time': 'give a timestamp or ISO 8601 text in the argument arrived_at,'
+            ~ ' such as timestamp_millis(' ~ rule.arrived_at ~ ').',
         'invalid_key': 'give whole numbers in the argument number, such as regexp_extract(' ~ rule.number ~ ", '[0-9]+$', 0)."
             ~ " If they do not begin at 1, also give the argument start.",
         'missing_key': 'give a column that is not null or empty in the argument number.',

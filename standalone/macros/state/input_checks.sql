@@ -1,10 +1,10 @@
-{% macro check_state_input(relation, asked, stored) -%}
+{% macro check_plain_input(spec, feed, previous_run) -%}
     {#- Checks the input of a new model, or the new loads of a stored one. A check of a later run must not grow with the input. -#}
-    {%- set key = resequencer.key_columns(asked) if resequencer.is_incremental_model() else {} -%}
-    {%- set expressions = key.values() | list + asked.order_by + [asked.truncated_when, asked.loaded_at] -%}
-    {%- if (not stored.types or stored.cursor is not none) and resequencer.can_be_queried(relation, expressions) -%}
-        {%- set rows = relation ~ ' where ' ~ stored.is_unread ~ ' and (' ~ (asked.truncated_when or 'false') ~ ') is not true' -%}
-        {%- do resequencer.check_changes(rows, key, asked.order_by) -%}
+    {%- set key = resequencer.key_columns(spec) if resequencer.is_incremental_model() else {} -%}
+    {%- set expressions = key.values() | list + spec.order_by + [spec.truncated_when, spec.loaded_at] -%}
+    {%- if (not previous_run.exists or previous_run.cursor.load is not none) and resequencer.can_be_queried(feed.relation, expressions) -%}
+        {%- set rows = feed.unread_rows(feed, previous_run) ~ ' and (' ~ (spec.truncated_when or 'false') ~ ') is not true' -%}
+        {%- do resequencer.check_changes(rows, key, spec.order_by) -%}
     {%- endif -%}
 {%- endmacro %}
 
@@ -15,7 +15,11 @@
     {%- for name in key -%}{%- do is_null.update({name: 'isnull(' ~ key[name] ~ ')'}) -%}{%- endfor -%}
     {%- for part in order_by -%}
         {%- do is_text.append('startswith(typeof(' ~ part ~ "), 'string')") -%}
-        {%- do is_mixed.update({part: "min(@ rlike '^-?[0-9]+$') and min(length(@)) < max(length(@))" | replace('@', 'texts[' ~ loop.index0 ~ ']')}) -%}
+        {%- set has_mixed_lengths -%}
+            {%- set text = 'texts[' ~ loop.index0 ~ ']' -%}
+            min({{ text }} rlike '^-?[0-9]+$') and min(length({{ text }})) < max(length({{ text }}))
+        {%- endset -%}
+        {%- do is_mixed.update({part: has_mixed_lengths}) -%}
     {%- endfor -%}
     {%- set query -%}
         select to_json(struct(max(null_keys) as null_keys, {{ resequencer.names_where(is_mixed) }} as mixed_parts))
@@ -23,7 +27,12 @@
             select * from (
                 select
                     {{ resequencer.names_where(is_null) }} as null_keys,
-                    array({% for part in order_by %}if({{ is_text[loop.index0] }}, nullif(string(binary(string({{ part }}))), ''), null), {% endfor %}null) as texts,
+                    array(
+                        {%- for part in order_by %}
+                        if({{ is_text[loop.index0] }}, nullif(string(binary(string({{ part }}))), ''), null),
+                        {%- endfor %}
+                        null
+                    ) as texts,
                     {#- Spark logs a stack trace for typeof in a filter over `values`. #}
                     {{ (is_null.values() | list + is_text) | join(' or ') }} as is_suspect
                 from {{ rows }}
@@ -34,7 +43,9 @@
     {%- endset -%}
 
     {%- set found = fromjson(run_query(query).rows[0][0]) -%}
-    {%- for name in found.get('null_keys') or [] -%}{%- do exceptions.raise_compiler_error(resequencer.null_key_error(name)) -%}{%- endfor -%}
+    {%- for name in found.get('null_keys') or [] -%}
+        {%- do exceptions.raise_compiler_error(resequencer.null_key_error(name)) -%}
+    {%- endfor -%}
     {%- for part in found.mixed_parts -%}
         {%- do resequencer.warn_of_input(
             part ~ " is text, so '9' counts as newer than '10'. Fix: write cast(" ~ part ~ ' as decimal(38,0)) in order_by.'

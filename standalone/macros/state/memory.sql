@@ -1,108 +1,115 @@
-{% macro with_memory(states, asked, sender) -%}
+{% macro states_with_memory(spec, feed) -%}
     {#-
-        Adds `memory` to states_of_versions: the versions that a row stores for later runs. Their values are mostly those of the row.
-        So a version has only its original order values, a hash, and at most one of these:
-          kept      the fields of `own` that the row's own version left as they were
-          supplies  the fields of `own` for which this earlier version is the newest source
-          own       all values, if a late change can make them visible
+        Adds `memory` to `_states`: the JSON of the versions that a row stores for later runs. Their values are mostly those of the row.
+        So a version has only its version_facts, a hash of its values, and at most one of these:
+          kept      the fields of the payload that the row's own version left as they were
+          supplies  the fields of the payload for which this earlier version is the newest source
+          payload   all values, if a late change can make them visible
     -#}
-    {%- set kept, sources = {}, {} -%}
-    {%- for name in asked.columns if name not in asked.key and resequencer.keeps_earlier_value(name, asked) -%}
-        {%- set flag = '_unchanged_' ~ name -%}
-        {%- set is_source = 'version_number = ' ~ resequencer.source_version_number(name, asked, 'whole') -%}
-        {%- if name in asked.filled -%}
-            {%- do kept.update({name: 'own.' ~ resequencer.quoted_name(name) ~ ' is null'}) -%}
-            {%- do sources.update({name: is_source}) -%}
+    {%- set kept, supplies = {}, {} -%}
+    {%- for name in spec.columns if name not in spec.key and resequencer.keeps_earlier_value(name, spec) -%}
+        {%- set flag = resequencer.unchanged_flag(name) -%}
+        {%- set is_source = 'version_number = ' ~ resequencer.source_version_number(name, spec, 'whole') -%}
+        {%- if name in spec.filled -%}
+            {%- do kept.update({name: 'payload.' ~ resequencer.quoted_name(name) ~ ' is null'}) -%}
+            {%- do supplies.update({name: is_source}) -%}
         {%- endif -%}
-        {%- if name in asked.unchanged_when -%}
-            {%- do kept.update({flag: 'own.' ~ resequencer.quoted_name(flag)}) -%}
-            {%- do sources.update({flag: is_source}) -%}
+        {%- if name in spec.unchanged_when -%}
+            {%- do kept.update({flag: 'payload.' ~ resequencer.quoted_name(flag)}) -%}
+            {%- do supplies.update({flag: is_source}) -%}
         {%- endif -%}
     {%- endfor -%}
     {%- set kept = 'nullif(' ~ resequencer.names_where(kept) ~ ', array())' if kept else 'null' -%}
 
-    {%- if asked.is_history -%}
-        select
-            *,
-            {%- if asked.track %}
-            transform(inner_versions, one -> {{ resequencer._version_json('one.extra', {'own': 'one.own'}) }}) ||
-            {%- endif %}
-            if(is_sent, array({{ resequencer._version_json('extra', {'kept': kept}) }}), array()) as memory
-        from ({{ states }})
+    {%- if spec.is_history -%}
+        {{ resequencer._with_own_versions(spec, kept) }}
     {%- else -%}
-        {{ resequencer._with_newest_versions(states, kept, sources, sender) }}
+        {{ resequencer._with_newest_versions(feed, kept, resequencer.names_where(supplies)) }}
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _with_newest_versions(states, kept, sources, sender) -%}
+{% macro _with_own_versions(spec, kept) -%}
+    {#- A row of state_history remembers the versions of its period. -#}
+    select
+        *,
+        {%- if spec.track %}
+        transform(inner_versions, one -> {{ resequencer._version_json('one.extra', {'payload': 'one.payload'}) }}) ||
+        {%- endif %}
+        if(is_sent, array({{ resequencer._version_json('extra', {'kept': kept}) }}), array()) as memory
+    from _states
+{%- endmacro %}
+
+{% macro _with_newest_versions(feed, kept, supplies) -%}
     {#-
-        latest_state remembers the newest version, those that tie with it, and the source of each kept value.
+        A row of latest_state remembers the newest version, those that tie with it, and the source of each kept value.
         The delete that a truncate has caused stands for the version that it ended.
     -#}
-    {%- set fields = {'kept': 'if(is_current, ' ~ kept ~ ', null)', 'supplies': 'if(is_current or can_move, null, supplies)'} -%}
-    {%- if sender -%}
-        {%- do fields.update({'own': 'if(can_move, own, null)', 'notes': 'if(can_move, extra.notes, null)'}) -%}
+    {%- set contents = {'kept': 'if(is_current, ' ~ kept ~ ', null)', 'supplies': 'if(is_current or can_move, null, supplies)'} -%}
+    {%- if feed.can_move -%}
+        {%- do contents.update({'payload': 'if(can_move, payload, null)', 'diagnostics': 'if(can_move, extra.diagnostics, null)'}) -%}
     {%- endif -%}
-    select *, collect_list({{ resequencer._version_json('extra', fields) }}) over (partition by bucket, row_key) as memory
+    select *, collect_list({{ resequencer._version_json('extra', contents) }}) over (partition by bucket, row_key) as memory
     from (
         select
             *,
-            {{ resequencer.names_where(sources) }} as supplies,
-            place <=> max(place) over whole {{ 'or ' ~ sender.is_needed if sender }} as is_needed,
-            {{ 'not is_current and (' ~ sender.can_move ~ ') is true' if sender else 'false' }} as can_move
-        from ({{ states }})
+            {{ supplies }} as supplies,
+            sort_key <=> max(sort_key) over whole or {{ feed.is_needed }} as is_needed,
+            not is_current and ({{ feed.can_move or 'false' }}) is true as can_move
+        from _states
         window whole as (partition by bucket, row_key)
     )
     where is_needed or can_move or size(supplies) > 0
 {%- endmacro %}
 
-{% macro _version_json(extra, more) -%}
-    {%- set fields = {'is_deleted': 'if(' ~ extra ~ '.is_deleted, true, null)'} -%}
-    {%- for name in ['place', 'valid_from', 'origin', 'load', 'shape', 'digest'] -%}{%- do fields.update({name: extra ~ '.' ~ name}) -%}{%- endfor -%}
-    {{ resequencer.exact_json(resequencer.struct_of(dict(fields, **more))) }}
+{% macro _version_json(extra, contents) -%}
+    {%- set values = {'is_deleted': 'if(' ~ extra ~ '.is_deleted, true, null)', 'payload_hash': extra ~ '.payload_hash'} -%}
+    {%- for name in resequencer.version_facts() -%}{%- do values.update({name: extra ~ '.' ~ name}) -%}{%- endfor -%}
+    {{ resequencer.exact_json(resequencer.with_stored_keys(resequencer.version_keys(), dict(values, **contents))) }}
 {%- endmacro %}
 
-{% macro columns_for_next_run(asked, stored) -%}
+{% macro columns_for_next_run(spec, feed, previous_run) -%}
     {#-
         The last columns of an incremental model. JSON lets the order values, the model and later releases gain fields.
-          _checksum    of the key's input rows in the run that wrote the row. It also stops a merge that would damage the table
-          _definition  see stored_model
-          _remembered  the array of with_memory
-          _last_run    the facts about the whole model that stored_model reads
+          _checksum    of the key's changes in the run that wrote the row. It also stops a merge that would damage the table
+          _definition  a hash of the arguments that must not change
+          _remembered  the array of states_with_memory
+          _last_run    the facts about the whole model that previous_state_run reads
           _last_load   the newest load that the run had read for this key, or else its cursor
     -#}
-    {%- set shorter = 'The history of a key in ' ~ model.name ~ ' would get shorter, and a merge cannot delete rows. The input has'
-        ~ ' corrected or lost rows of a key. Fix: restore them, or use --full-refresh if the input has all changes. The key: ' -%}
-    {#- A contract or select list with the columns of release 0.5.0 must fit both the upgraded table and a new one. -#}
-    {%- if '_oldest' in (stored.types or resequencer.names_in_model()) -%}
-        bigint(null) as _row_count,
-        int(null) as _oldest,
-    {% endif -%}
+    {%- set last_run = {'input_config_hash': resequencer.input_config_hash(spec, feed)} -%}
+    {%- if spec.truncated_when -%}
+        {%- do last_run.update({'truncates': 'if(is_current, ' ~ resequencer.truncates_as_json('truncates') ~ ', null)'}) -%}
+    {%- endif -%}
+    {%- if spec.loaded_at -%}
+        {%- do last_run.update({
+            'load_type': 'coalesce(extra.key_summary.load_type, ' ~ resequencer.sql_text(previous_run.cursor.type) ~ ')',
+            'ignores_load': previous_run.ignores_load | lower,
+        }) -%}
+    {%- endif -%}
+    {{ resequencer.empty_columns_of_0_5(previous_run) }}
     case
-        {%- for name in asked.key %}
-        when row_key.{{ resequencer.quoted_name(name) }} is null then raise_error({{ resequencer.sql_text(resequencer.null_key_error(name)) }})
-        {%- if not asked.columns %}
-        when state.{{ resequencer.quoted_name(name) }} <> row_key.{{ resequencer.quoted_name(name) }}
-            then raise_error('A key is text, but not UTF-8. Fix: give the argument columns, because the input is no table or view.')
-        {%- endif %}
-        {%- endfor %}
-        {%- if asked.is_history %}
-        when is_current and version_number < extra.of_key.stored_count
-            then raise_error({{ resequencer.sql_text(shorter) }} || to_json(row_key))
-        {%- endif %}
-        else extra.of_key.checksum
+        {{ resequencer._stop_before_damage(spec) }}
+        else extra.key_summary.checksum
     end as _checksum,
-    {{ stored.definitions[-1] }} as _definition,
+    {{ resequencer.definition_hashes(feed) | last }} as _definition,
     '[' || array_join(memory, ',') || ']' as _remembered,
-    to_json(struct(
-        {%- if asked.truncated_when %}
-        if(is_current, {{ resequencer.exact_json('truncates') }}, null) as truncates,
-        {%- endif %}
-        {%- if asked.loaded_at %}
-        coalesce(extra.of_key.load_type, '{{ stored.load_type }}') as load_type,
-        {{ stored.ignores_load | lower }} as ignores_load,
-        {%- endif %}
-        {{ stored.reading }} as reading
-    )) as _last_run,
-    greatest(extra.of_key.load, {{ 'null' if stored.cursor is none else stored.cursor }}) as _last_load
+    to_json({{ resequencer.with_stored_keys(resequencer.last_run_keys(), last_run) }}) as _last_run,
+    greatest(extra.key_summary.load, {{ previous_run.cursor.load | tojson }}) as _last_load
+{%- endmacro %}
+
+{% macro _stop_before_damage(spec) -%}
+    {%- for name in spec.key %}
+    {%- set column = resequencer.quoted_name(name) %}
+    when row_key.{{ column }} is null then raise_error({{ resequencer.sql_text(resequencer.null_key_error(name)) }})
+    {%- if not spec.columns %}
+    when state.{{ column }} <> row_key.{{ column }}
+        then raise_error('A key is text, but not UTF-8. Fix: give the argument columns, because the input is no table or view.')
+    {%- endif %}
+    {%- endfor %}
+    {%- if spec.is_history %}
+    when is_current and version_number < extra.key_summary.stored_version_count then raise_error({{ resequencer.sql_text(
+        'The history of a key in ' ~ model.name ~ ' would get shorter, and a merge cannot delete rows. The input has corrected or lost'
+        ~ ' rows of a key. Fix: restore them, or use --full-refresh if the input has all changes. The key: '
+    ) }} || to_json(row_key))
+    {%- endif %}
 {%- endmacro %}

@@ -3,11 +3,9 @@
     key=none, order_by=none, unchanged_when=none, truncated_when=none, keep_deleted=true, ruleset=none,
     loaded_at=none, lookback=none
 ) -%}
-    {{ resequencer._state_table(relation, ruleset, {
-        'is_history': false, 'columns': columns, 'deleted_when': deleted_when or none, 'ignore_nulls': ignore_nulls,
-        'key': key, 'order_by': order_by, 'unchanged_when': unchanged_when or {}, 'truncated_when': truncated_when,
-        'keep_deleted': keep_deleted, 'changed_at': none, 'track': none, 'loaded_at': loaded_at, 'lookback': lookback,
-    }) }}
+    {{ resequencer._state_table(relation, ruleset, resequencer.state_arguments(
+        false, columns, deleted_when, ignore_nulls, key, order_by, unchanged_when, truncated_when, keep_deleted, loaded_at, lookback
+    )) }}
 {%- endmacro %}
 
 {% macro state_history(
@@ -15,34 +13,32 @@
     key=none, order_by=none, unchanged_when=none, truncated_when=none, keep_deleted=true, track=none, ruleset=none,
     loaded_at=none, lookback=none
 ) -%}
-    {{ resequencer._state_table(relation, ruleset, {
-        'is_history': true, 'columns': columns, 'deleted_when': deleted_when or none, 'ignore_nulls': ignore_nulls,
-        'key': key, 'order_by': order_by, 'unchanged_when': unchanged_when or {}, 'truncated_when': truncated_when,
-        'keep_deleted': keep_deleted, 'changed_at': changed_at, 'track': track, 'loaded_at': loaded_at, 'lookback': lookback,
-    }) }}
+    {{ resequencer._state_table(relation, ruleset, resequencer.state_arguments(
+        true, columns, deleted_when, ignore_nulls, key, order_by, unchanged_when, truncated_when, keep_deleted, loaded_at, lookback,
+        changed_at, track
+    )) }}
 {%- endmacro %}
 
-{% macro _state_table(relation, ruleset, asked) -%}
-    {#- Chooses the source of versions. Each passes them to states_of_versions. -#}
-    {%- for name in ['key', 'order_by', 'track'] -%}
-        {%- do asked.update({name: resequencer.list_argument(name, asked[name])}) -%}
-    {%- endfor -%}
-    {%- do resequencer.check_sql_argument('truncated_when', asked.truncated_when) -%}
-    {%- do resequencer.check_cursor_arguments(asked) -%}
-    {%- do resequencer.check_argument(asked.unchanged_when is mapping, 'unchanged_when', asked.unchanged_when, "{'column': 'SQL'}") -%}
-    {%- do resequencer.check_argument(asked.keep_deleted is boolean, 'keep_deleted', asked.keep_deleted, 'true or false') -%}
-    {%- do resequencer.refuse_incremental_model(
-        'keep_deleted=false', "remove it and add this view: select * from {{ ref('" ~ model.name ~ "') }} where not is_deleted"
-    ) if not asked.keep_deleted -%}
-
-    {%- if ruleset is not none or (relation is string and not asked.key and not asked.order_by) -%}
-        {%- do resequencer.check_argument('ruleset_state' in resequencer, 'key', none, 'given, because a ruleset needs the whole package') -%}
-        {%- do resequencer.check_argument(not asked.key + asked.order_by, 'ruleset', ruleset, 'used without key and order_by') -%}
-        {%- do resequencer.check_argument(not asked.loaded_at, 'loaded_at', asked.loaded_at, 'left out for a ruleset') -%}
-        {{- resequencer.call_in_package(resequencer.ruleset_state, ruleset or relation, asked) -}}
-    {%- elif relation.debezium_events is defined -%}
-        {{- resequencer.debezium_state(relation, asked) -}}
+{% macro _state_table(relation, ruleset, arguments) -%}
+    {%- if ruleset is not none or (relation is string and not arguments.key and not arguments.order_by) -%}
+        {{- resequencer._state_of_ruleset(relation, ruleset, arguments) -}}
     {%- else -%}
-        {{- resequencer.relation_state(relation, asked) -}}
+        {{- resequencer._state_of_feed(resequencer.feed_of(relation, arguments)) -}}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _state_of_feed(feed) -%}
+    {#- Every check comes before the first write. state_query.sql has the query. -#}
+    {%- set spec = resequencer.spec_of_feed(feed) -%}
+    {%- set previous_run = resequencer.previous_state_run(spec, feed) -%}
+    {%- do feed.check_input(spec, feed, previous_run) -%}
+    {%- do resequencer.upgrade_from_0_5(spec, feed, previous_run) -%}
+    {{- resequencer.fitted_into_view(resequencer.state_query(spec, feed, previous_run)) -}}
+{%- endmacro %}
+
+{% macro _state_of_ruleset(relation, ruleset, arguments) -%}
+    {%- do resequencer.check_argument('ruleset_state' in resequencer, 'key', none, 'given, because a ruleset needs the whole package') -%}
+    {%- do resequencer.check_argument(not arguments.key + arguments.order_by, 'ruleset', ruleset, 'used without key and order_by') -%}
+    {%- do resequencer.check_argument(not arguments.loaded_at, 'loaded_at', arguments.loaded_at, 'left out for a ruleset') -%}
+    {{- resequencer.call_in_package(resequencer.ruleset_state, ruleset or relation, arguments) -}}
 {%- endmacro %}

@@ -1,0 +1,81 @@
+{% macro debezium_feed(described, arguments) -%}
+    {#- The feed of Debezium's events. plain_feed describes the entries. Only this folder reads the further entry `events`. -#}
+    {%- for name in ['key', 'truncated_when', 'order_by'] if name != 'order_by' or described.order_by -%}
+        {%- do resequencer.check_argument(not arguments[name], name, arguments[name], 'left out, because debezium() supplies it') -%}
+    {%- endfor -%}
+    {%- set events = dict(described, order_by=described.order_by or arguments.order_by) -%}
+
+    {#- A chosen column may be a table's column under another name. An expression could not keep its earlier value. -#}
+    {%- set columns, flag_numbers, unchanged_when = resequencer.named_columns(arguments.columns or events.types | list), {}, {} -%}
+    {%- for name in columns -%}
+        {%- set source = columns[name] | trim('`') -%}
+        {%- do resequencer.check_argument(source in events.types, 'columns', arguments.columns, 'limited to the columns of debezium()') -%}
+        {%- if source in events.large -%}
+            {%- do flag_numbers.update({name: events.large.index(source)}) -%}
+            {%- do unchanged_when.update({name: '_unchanged[' ~ flag_numbers[name] ~ ']'}) -%}
+        {%- endif -%}
+    {%- endfor -%}
+
+    {%- do return({
+        'events': events,
+        'needs_all_events': arguments.is_history or arguments.ignore_nulls or arguments.unchanged_when,
+
+        'relation': events.debezium_events,
+        'arguments': dict(
+            arguments, key=events.key, columns=columns, unchanged_when=dict(unchanged_when, **arguments.unchanged_when),
+            order_by=events.order_by or ['_log'], changed_at=arguments.changed_at or '_changed_at',
+            deleted_when="_op = 'd' or " ~ (arguments.deleted_when or 'false'), truncated_when="_op = 't'"
+        ),
+        'hashed': resequencer.hashed_texts_of_debezium(events, arguments, flag_numbers),
+        'check_input': resequencer.check_debezium_input,
+        'unread_rows': resequencer._unread_events,
+
+        'sort_key': resequencer.stored_event_order('_position', '_operation_rank', '_row', '_detail'),
+        'origin': resequencer.stored_origin('_emitted_us', '_log', 'array(_table)'),
+        'loaded_at': arguments.loaded_at and '_load_value',
+        'checksum': '_event_hash',
+        'diagnostics': resequencer.debezium_diagnostics(events),
+        'scope': '_table',
+        'truncate_sort_key': resequencer.order_of_truncate('_log'),
+        'sort_key_of_0_5': resequencer.debezium_sort_key_of_0_5(),
+
+        'origin_of_copies': resequencer.origin_of_event_copies(),
+        'in_final_order': resequencer.with_placed_snapshots,
+        'is_final_delete': resequencer.is_delete_event(),
+        'is_in_truncate': resequencer.is_in_truncate(events),
+        'with_checked_scopes': resequencer.with_checked_tables,
+        'is_needed': resequencer.is_newest_change_event(),
+        'can_move': resequencer.can_become_newest_event(),
+        'has_unreliable_times': not arguments.changed_at,
+    }) -%}
+{%- endmacro %}
+
+{% macro _unread_events(feed, previous_run) -%}
+    {#- The table's unread events, with the declared columns. -#}
+    {%- set events = feed.events -%}
+    {%- set unread = feed.relation ~ ' where ' ~ previous_run.unread_filter -%}
+    {%- set envelopes = resequencer.lateral_subquery(resequencer.debezium_envelopes(unread, events, feed.arguments.loaded_at)) -%}
+    {%- set needed = resequencer._needed_events(envelopes, events, feed.needs_all_events or previous_run.upgrade.has_only_old_rows) -%}
+    {{ resequencer.lateral_subquery(resequencer.decoded_events('(' ~ needed ~ ')', events)) }}
+{%- endmacro %}
+
+{% macro _needed_events(envelopes, events, needs_all) -%}
+    {#-
+        latest_state drops an event if a later one of the same kind sends the same columns of its key. So few values are decoded.
+        inline() makes every reader ask for all columns. The readers then share one shuffle, and the JSON is parsed once.
+    -#}
+    {%- set texts = [] -%}
+    {%- for name in events.key -%}{%- do texts.append('_fields[' ~ resequencer.sql_text(name) ~ ']') -%}{%- endfor -%}
+    {%- set key = 'if(_fault is not null, raise_error(_fault), array(' ~ texts | join(', ') ~ '))' -%}
+    select inline(array(struct(*))) from (
+        {%- if needs_all %}
+        select * from {{ envelopes }} distribute by {{ key }}
+        {%- else %}
+        select * from (
+            select *, rank() over (partition by xxhash64(_kind), _kind order by _log desc) as _age
+            from (select *, struct({{ key }}, _table, _operation_rank, _unchanged, _log is null) as _kind from {{ envelopes }})
+        )
+        where _age = 1
+        {%- endif %}
+    )
+{%- endmacro %}

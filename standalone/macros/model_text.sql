@@ -1,0 +1,20 @@
+{#- dbt does not tell a macro what the model does with its result. These macros read the model's text for that, without its comments. -#}
+
+{% macro names_in_model() -%}
+    {#- The columns of the model's enforced contract, or else the words of its SQL. -#}
+    {%- if (model.contract or {}).get('enforced') -%}{%- do return(model.columns | list) -%}{%- endif -%}
+    {%- do return(modules.re.findall('\\w+', resequencer._model_code())) -%}
+{%- endmacro %}
+
+{% macro model_lists_columns() -%}
+    {#- Whether a select around the macro names its columns, and so may rename or convert them. -#}
+    {%- set listed = '(?:[*]\\s*except|\\b_remembered)\\b' -%}
+    {%- set before_call = listed ~ '(?:(?!\\bfrom\\b).)*from[\\s(]*[{][{][-\\s]*resequencer' -%}
+    {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer._model_code()) is not none) -%}
+{%- endmacro %}
+
+{% macro _model_code() -%}
+    {%- set quoted = "'(?:[^'\\\\]|\\\\.)*'" ~ '|"(?:[^"\\\\]|\\\\.)*"|`[^`]*`' -%}
+    {%- set comments = '[{]#.*?#[}]|--[^\\n]*|/[*].*?[*]/' -%}
+    {%- do return(modules.re.sub('(?s)(' ~ quoted ~ ')|' ~ comments, ' \\1', model.raw_code or '')) -%}
+{%- endmacro %}

@@ -1,0 +1,126 @@
+{% macro rows_of_changed_keys(spec, feed, previous_run) -%}
+    {#-
+        Each row has either the struct `change` or the struct `stored`. Only the rows of changed keys are shuffled.
+        Keys are hashed into a limited number of slots for that, because a list of slots can be broadcast and a list of keys cannot.
+    -#}
+    {%- set slot_count = [[previous_run.row_count * 16, 4096] | max, resequencer.bucket_count()] | min -%}
+    {%- set changes_all = previous_run.upgrade.has_only_old_rows and not spec.is_history -%}
+    with _input_and_stored as (
+
+        -- A stored row has the negative checksum of the changes that the last run read. So the sum of an unchanged key is 0.
+        select *, {{ resequencer.bucket_of('row_key') }} as bucket
+        from (
+            select
+                row_key,
+                false as is_stored,
+                {{ resequencer.change_checksum(spec, feed) }} as checksum,
+                is_truncate,
+                {{ resequencer.is_new_truncate(spec, previous_run) }} as is_new_truncate,
+                struct(
+                    {{ resequencer.version_facts() | join(', ') }},
+                    is_deleted, payload, diagnostics, load_type, sort_key_hash_of_0_5
+                ) as change,
+                null as stored
+            from _changes
+            union all
+            select
+                {{ resequencer.struct_of(resequencer.named_columns(spec.key)) }} as row_key,
+                true as is_stored,
+                {% if spec.is_history %}if(is_current, -_checksum, 0){% else %}-_checksum{% endif %} as checksum,
+                false as is_truncate,
+                false as is_new_truncate,
+                null as change,
+                {{ resequencer._stored_row(spec, feed, previous_run) }} as stored
+            from {{ this }}
+        )
+
+    ),
+
+    _slots as (
+
+        select
+            bucket % {{ slot_count }} as slot,
+            {{ changes_all | lower }} or not min(is_stored) and sum(if(is_truncate, 0, checksum)) <> 0 as has_changed,
+            max(is_new_truncate) as has_new_truncate
+        from _input_and_stored
+        {%- if previous_run.cursor.load is not none %}
+        -- Most keys of new loads have changed, so their comparison is not worth a further scan of the model.
+        where not is_stored
+        {%- endif %}
+        group by 1
+
+    ),
+
+    _changed_slots as (
+
+        {% if spec.truncated_when -%}
+        select changed_slot, {{ changes_all | lower }} or max(has_new_truncate) as changes_all
+        from _slots
+        lateral view explode(if(has_new_truncate, sequence(0L, {{ slot_count - 1 }}), array(slot))) every as changed_slot
+        where has_changed or has_new_truncate
+        group by changed_slot
+        {%- else -%}
+        select slot as changed_slot, {{ changes_all | lower }} as changes_all from _slots where has_changed
+        {%- endif %}
+
+    ),
+
+    _compared_keys as (
+
+        select /*+ broadcast(_changed_slots) */
+            *,
+            not min(is_stored) over whole and sum(checksum) over whole <> 0 as has_changed,
+            {{ resequencer.key_summary('change.load', 'change.load_type', 'if(is_stored, 0, checksum)', 'stored.version_number') }}
+                as key_summary
+        from _input_and_stored
+        {%- if spec.truncated_when or changes_all %}
+        inner join _changed_slots on bucket % {{ slot_count }} = changed_slot
+        {%- else %}
+        -- Spark applies a semi join while it reads the input and the model.
+        left semi join _changed_slots on bucket % {{ slot_count }} = changed_slot
+        {%- endif %}
+        where not is_truncate
+        window whole as (partition by bucket, row_key)
+
+    )
+
+    select * from {{ resequencer.without_replaced_rows_of_0_5('_compared_keys', spec, previous_run) }}
+    where has_changed {% if spec.truncated_when or changes_all %}or changes_all{% endif %}
+{%- endmacro %}
+
+{% macro key_summary(load, load_type, checksum, stored_version_number) -%}
+    {#- SQL over the window `whole`: the facts about a key that columns_for_next_run needs. -#}
+    struct(
+        sum({{ checksum }}) over whole as checksum,
+        max({{ resequencer.load_for_cursor(load, load_type) }}) over whole as load,
+        max({{ load_type }}) over whole as load_type,
+        max({{ stored_version_number }}) over whole as stored_version_count
+    )
+{%- endmacro %}
+
+{% macro bucket_count() -%}
+    {%- do return(1048576) -%}
+{%- endmacro %}
+
+{% macro bucket_of(key) -%}
+    {#- SQL for a short hash of a key. Sorting by it first is faster. -#}
+    ({{ resequencer.hash_of_key(key) }} & {{ resequencer.bucket_count() - 1 }})
+{%- endmacro %}
+
+{% macro _stored_row(spec, feed, previous_run) -%}
+    {#- SQL for a struct of a model's row. A column that the model lacks is null. -#}
+    {%- set payload, diagnostics = {}, {} -%}
+    {%- for name in spec.payload -%}
+        {%- do payload.update({name: resequencer.stored_column(name, previous_run.types) if name in spec.columns else 'false'}) -%}
+    {%- endfor -%}
+    {%- for name in feed.diagnostics -%}
+        {%- do diagnostics.update({name: resequencer.stored_column(name, previous_run.types)}) -%}
+    {%- endfor -%}
+    struct(
+        {% if payload %}{{ resequencer.struct_of(payload) }}{% else %}struct(*){% endif %} as payload,
+        {{ resequencer.struct_or_null(diagnostics) }} as diagnostics,
+        {% if spec.is_history %}version_number{% else %}1{% endif %} as version_number,
+        is_deleted,
+        {{ resequencer.remembered_of_any_release(spec, previous_run) }}
+    )
+{%- endmacro %}

@@ -1,0 +1,70 @@
+{% macro feed_of(relation, arguments) -%}
+    {%- if relation.debezium_events is defined -%}
+        {%- do return(resequencer.debezium_feed(relation, arguments)) -%}
+    {%- endif -%}
+    {%- do return(resequencer.plain_feed(relation, arguments)) -%}
+{%- endmacro %}
+
+{% macro plain_feed(relation, arguments) -%}
+    {#-
+        A `feed` tells the state tables how to read one kind of input. debezium_feed returns the same entries.
+          relation, arguments   the input, and the call's arguments as they apply to the unread rows
+          hashed                the texts of the stored hashes (stored_format.sql)
+          check_input           a macro that stops at mistakes in the input, or warns of them
+          unread_rows           a macro that gives the rest of a `from` clause, with the rows that a run reads
+
+        SQL over an unread row:
+          sort_key              its order values. All copies of a change have the same ones
+          origin                the values in which its copies may differ
+          loaded_at             its load, or none
+          checksum              a hash of it. None means a hash of its order values and its payload
+          diagnostics           further columns of the result, as {name: SQL}
+          scope                 the name of its table, or null if there is only one table
+          truncate_sort_key     its final order values, if it is a truncate
+          sort_key_of_0_5       see upgrade.sql
+
+        SQL over versions:
+          origin_of_copies      one origin for all copies in the window `copies`
+          in_final_order        a macro that gives each version the sort key that its key's other versions call for
+          is_final_delete       whether a delete ends the kept values. A delete that can be undone does not
+          is_in_truncate        whether the truncate `one` covers the version
+          with_checked_scopes   a macro that stops the query of the truncates if their scopes do not belong together
+          is_needed             whether latest_state must remember the version in order to place later changes
+          can_move              whether a later run can make the version the newest. None means never
+          has_unreliable_times  whether valid_from can go backwards
+    -#}
+    {%- set sort_key = resequencer.numbered_parts(arguments.order_by) -%}
+    {%- do return({
+        'relation': relation,
+        'arguments': arguments,
+        'hashed': resequencer.hashed_texts(arguments),
+        'check_input': resequencer.check_plain_input,
+        'unread_rows': resequencer._unread_plain_rows,
+
+        'sort_key': sort_key,
+        'origin': 'boolean(null)',
+        'loaded_at': arguments.loaded_at,
+        'checksum': none,
+        'diagnostics': {},
+        'scope': 'string(null)',
+        'truncate_sort_key': sort_key,
+        'sort_key_of_0_5': sort_key,
+
+        'origin_of_copies': 'origin',
+        'in_final_order': resequencer._unchanged_query,
+        'is_final_delete': 'true',
+        'is_in_truncate': 'true',
+        'with_checked_scopes': resequencer._unchanged_query,
+        'is_needed': 'false',
+        'can_move': none,
+        'has_unreliable_times': false,
+    }) -%}
+{%- endmacro %}
+
+{% macro _unread_plain_rows(feed, previous_run) -%}
+    {{ feed.relation }} where {{ previous_run.unread_filter }}
+{%- endmacro %}
+
+{% macro _unchanged_query(query, feed) -%}
+    {{ query }}
+{%- endmacro %}

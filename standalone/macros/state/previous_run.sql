@@ -1,0 +1,88 @@
+{% macro previous_state_run(spec, feed) -%}
+    {#-
+        The `previous_run`: the facts about an incremental model that its next query needs as constants.
+          is_incremental   whether the result has the columns for the next run. That is also true in a first run
+          exists           whether there is a stored table to continue
+          types            its columns as {name: type}
+          row_count        its number of rows
+          truncates        its truncates, as JSON arrays
+          cursor           see load_cursor
+          unread_filter    the condition for the input rows that this run reads
+          ignores_load     whether rows that differ only in the column loaded_at are equal
+          ignored_columns  the columns that this leaves out of a comparison
+          upgrade          see upgrade.sql
+    -#}
+    {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
+    {%- set types = resequencer.types_of_own_table('_definition') if exists else {} -%}
+    {%- set runs = resequencer._stored_runs(types) -%}
+    {%- if runs | map(attribute='definition') | reject('none') | reject('in', resequencer.definition_hashes(feed)) | list -%}
+        {%- do exceptions.raise_compiler_error(resequencer.changed_arguments_error()) -%}
+    {%- endif -%}
+
+    {#- A run with other arguments has read other values, so its cursor does not count. -#}
+    {%- set equal_runs = runs | selectattr('input_config_hash', 'eq', resequencer.input_config_hash(spec, feed)) | list -%}
+    {%- set cursor = resequencer.load_cursor(feed.relation, spec.loaded_at, spec.lookback, equal_runs) -%}
+    {#- The tied versions of a history may differ only in their load time, and a merge cannot make them one. -#}
+    {%- set has_such_ties = spec.is_history and runs | selectattr('has_ties') | rejectattr('ignores_load') | list -%}
+    {%- set ignores_load = spec.loaded_at is not none and not has_such_ties -%}
+
+    {%- do return({
+        'is_incremental': resequencer.is_incremental_model() or resequencer.is_incremental_run(),
+        'exists': exists,
+        'types': types,
+        'row_count': runs | sum(attribute='row_count'),
+        'truncates': runs | map(attribute='truncates') | select | unique(case_sensitive=true) | list,
+        'cursor': cursor,
+        'unread_filter': 'false' if exists and resequencer.is_partial_run() else cursor.unread_filter,
+        'ignores_load': ignores_load,
+        'ignored_columns': resequencer._columns_of_load(spec) if ignores_load else [],
+        'upgrade': resequencer.state_of_upgrade(runs),
+    }) -%}
+{%- endmacro %}
+
+{% macro stored_column(name, types) -%}
+    {#- SQL for a column of the model, or null if the model lacks it. -#}
+    {%- if name | lower not in types | map('lower') | list -%}{%- do return('null') -%}{%- endif -%}
+    {%- do return(resequencer.quoted_name(name)) -%}
+{%- endmacro %}
+
+{% macro changed_arguments_error() -%}
+    {%- do return(
+        model.name ~ ' was built with other arguments. Fix: restore them, or run this model once with --full-refresh.'
+        ~ ' A full refresh loses the history that the input no longer has, as after retention.'
+    ) -%}
+{%- endmacro %}
+
+{% macro _stored_runs(types) -%}
+    {#- One entry per value of `_last_run`. It has the last_run_keys, and facts about the rows with that value. -#}
+    {%- if not types -%}{%- do return([]) -%}{%- endif -%}
+    {%- set query -%}
+        select to_json(struct(
+            string({{ resequencer.stored_column('_last_run', types) }}) as last_run,
+            int({{ resequencer.stored_column('_definition', types) }}) as definition,
+            bigint(max({{ resequencer.stored_column('_last_load', types) }})) as load,
+            boolean(max({{ resequencer.stored_column('is_tied', types) }})) as has_ties,
+            count(*) as row_count
+        ), map('ignoreNullFields', 'false'))
+        from {{ this }}
+        group by string({{ resequencer.stored_column('_last_run', types) }}), int({{ resequencer.stored_column('_definition', types) }})
+    {%- endset -%}
+    {%- set runs = [] -%}
+    {%- for row in run_query(query).rows -%}
+        {%- set run = fromjson(row[0]) -%}
+        {%- set last_run = fromjson(run.pop('last_run') or '{}') -%}
+        {%- for name, key in resequencer.last_run_keys().items() -%}{%- do run.update({name: last_run.get(key)}) -%}{%- endfor -%}
+        {%- do runs.append(run) -%}
+    {%- endfor -%}
+    {%- do return(runs) -%}
+{%- endmacro %}
+
+{% macro _columns_of_load(spec) -%}
+    {#- The chosen columns that only show loaded_at, which may cast its column. -#}
+    {%- set cast_columns = modules.re.findall('(?i)^\\w+[(]([\\w`]+)(?: as \\w+)?[)]$', spec.loaded_at) -%}
+    {%- set name, found = (cast_columns + [spec.loaded_at]) | first | trim('`'), [] -%}
+    {%- for column, sql in (spec.columns or {name: name}).items() if sql | string | trim('`') | lower == name | lower -%}
+        {%- do found.append(column) -%}
+    {%- endfor -%}
+    {%- do return(found) -%}
+{%- endmacro %}

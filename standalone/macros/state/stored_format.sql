@@ -1,0 +1,193 @@
+{#-
+    Everything that an incremental state table stores: the reserved names, the keys of its JSON, and the texts of its hashes.
+    Users' tables have these values, so they must not change. tests/standalone/test_stored_format.py pins them.
+    A new key is null in older rows. A new setting enters a hash only if it differs from its default.
+-#}
+
+{% macro reserved_columns(is_history, diagnostics) -%}
+    {#- The columns that the macro adds to those of the user. -#}
+    {%- set names = resequencer.version_columns(is_history) + ['is_tied', 'unknown_columns'] + diagnostics | list -%}
+    {%- if resequencer.is_incremental_model() -%}
+        {%- do names.extend(['_checksum', '_definition'] + resequencer.memory_columns() | list) -%}
+    {%- endif -%}
+    {%- do return(names) -%}
+{%- endmacro %}
+
+{% macro version_columns(is_history) -%}
+    {%- if is_history -%}{%- do return(['is_deleted', 'valid_from', 'valid_to', 'is_current', 'version_number']) -%}{%- endif -%}
+    {%- do return(['is_deleted']) -%}
+{%- endmacro %}
+
+{% macro memory_columns() -%}
+    {%- do return({'_remembered': 'string', '_last_run': 'string', '_last_load': 'bigint'}) -%}
+{%- endmacro %}
+
+{% macro version_facts() -%}
+    {#-
+        The facts that `_remembered` has about each version, as {column of unread_changes: stored key}.
+        The later stages carry every fact of this list. So a new fact needs only an entry here, and its column in unread_changes.
+    -#}
+    {%- do return({'sort_key': 'place', 'valid_from': 'valid_from', 'origin': 'origin', 'load': 'load', 'schema_hash': 'shape'}) -%}
+{%- endmacro %}
+
+{% macro version_keys() -%}
+    {#- All keys of a version in `_remembered`, which is a JSON array. memory.sql describes the last ones. -#}
+    {%- set keys = dict({'is_deleted': 'is_deleted'}, **resequencer.version_facts()) -%}
+    {%- do keys.update({'payload_hash': 'digest', 'kept': 'kept', 'supplies': 'supplies', 'payload': 'own', 'diagnostics': 'notes'}) -%}
+    {%- do return(keys) -%}
+{%- endmacro %}
+
+{% macro last_run_keys() -%}
+    {#- The keys of `_last_run`, which is a JSON object. previous_state_run describes the values. -#}
+    {%- do return({
+        'truncates': 'truncates', 'load_type': 'load_type', 'ignores_load': 'ignores_load', 'input_config_hash': 'reading',
+    }) -%}
+{%- endmacro %}
+
+{% macro truncate_keys() -%}
+    {#- The keys of each truncate in `_last_run`. truncates.sql describes the values. -#}
+    {%- do return({'sort_key': 'place', 'valid_from': 'valid_from', 'scope': 'scope', 'is_applied': 'is_applied'}) -%}
+{%- endmacro %}
+
+{% macro with_stored_keys(keys, values) -%}
+    {#- SQL for a struct of the values {name: SQL}, under the stored keys of one of the lists above. -#}
+    {%- set fields = {} -%}
+    {%- for name in keys if name in values -%}{%- do fields.update({keys[name]: values[name]}) -%}{%- endfor -%}
+    {{ resequencer.struct_of(fields) }}
+{%- endmacro %}
+
+{% macro fields_of_stored(keys, struct) -%}
+    {#- The reverse: {name: SQL} for the fields of such a struct. -#}
+    {%- set fields = {} -%}
+    {%- for name in keys -%}{%- do fields.update({name: struct ~ '.' ~ keys[name]}) -%}{%- endfor -%}
+    {%- do return(fields) -%}
+{%- endmacro %}
+
+{% macro numbered_parts(values) -%}
+    {#- SQL for the stored struct of the argument order_by. -#}
+    {%- set parts = {} -%}
+    {%- for value in values -%}{%- do parts.update({'part_' ~ loop.index: value}) -%}{%- endfor -%}
+    {{ resequencer.struct_of(parts) }}
+{%- endmacro %}
+
+{% macro unchanged_flag(name) -%}
+    {%- do return('_unchanged_' ~ name) -%}
+{%- endmacro %}
+
+{% macro payload_fields(columns, unchanged_when) -%}
+    {#- The fields of a version's payload as {name: SQL}. Their names are stored, and their SQL is hashed. -#}
+    {%- set fields = dict(columns) -%}
+    {%- for name, condition in unchanged_when.items() -%}
+        {%- do fields.update({resequencer.unchanged_flag(name): '(' ~ condition ~ ') is true'}) -%}
+    {%- endfor -%}
+    {%- do return(fields) -%}
+{%- endmacro %}
+
+{#- The stored structs of Debezium. debezium/order.sql explains their values. -#}
+
+{% macro stored_log_position(major, minor) -%}
+    struct({{ major }} as major, {{ minor }} as minor)
+{%- endmacro %}
+
+{% macro stored_event_order(position, operation_rank, row_number, detail) -%}
+    struct({{ position }} as position, {{ operation_rank }} as step, {{ row_number }} as row_number, {{ detail }} as detail)
+{%- endmacro %}
+
+{% macro stored_final_order(log, snapshot_rank, sent_us, row_number, operation_rank) -%}
+    struct({{ log }} as log, {{ snapshot_rank }} as side, {{ sent_us }} as sent_us,
+        {{ row_number }} as row_number, {{ operation_rank }} as step)
+{%- endmacro %}
+
+{% macro stored_origin(sent_us, log, tables) -%}
+    struct(struct({{ sent_us }} as us, {{ log }} as log) as sent, {{ tables }} as tables)
+{%- endmacro %}
+
+{#- The hashes. -#}
+
+{% macro hashed_texts(arguments) -%}
+    {#- `definition` has the arguments that must not change. The other entries decide which values an input row gives. -#}
+    {%- do return({
+        'definition': [arguments.key | map('trim', '`') | list, arguments.order_by, arguments.truncated_when, arguments.track],
+        'unchanged_when': arguments.unchanged_when,
+        'deleted_when': arguments.deleted_when,
+        'changed_at': arguments.changed_at,
+        'decoding': none,
+    }) -%}
+{%- endmacro %}
+
+{% macro hashed_texts_of_debezium(events, arguments, flag_numbers) -%}
+    {#- These texts look like SQL, but they are never executed. `flag_numbers` has the place of each large column among all large ones. -#}
+    {%- set unchanged_when = {} -%}
+    {%- for name, number in flag_numbers.items() -%}{%- do unchanged_when.update({name: '_unchanged[' ~ number ~ ']'}) -%}{%- endfor -%}
+    {%- set order_by = events.order_by or ['_position', '_step', '_emitted_us', '_table'] -%}
+    {%- do return({
+        'definition': [events.key, order_by, "contains(_event, '\"t\"') and _op = 't'", []],
+        'unchanged_when': dict(unchanged_when, **arguments.unchanged_when),
+        'deleted_when': "_op = 'd' or " ~ (arguments.deleted_when or 'false'),
+        'changed_at': arguments.changed_at or '_changed_at',
+        'decoding': [events.value, events.tables, events.types, resequencer._hashed_settings(events.settings), events.truncate_scope],
+    }) -%}
+{%- endmacro %}
+
+{% macro _hashed_settings(settings) -%}
+    {#- Release 0.6.0 has hashed these settings of the connector under short names. Any other counts only if it is not at its default. -#}
+    {%- set short_names, hashed = {
+        'decimal.handling.mode': 'decimals', 'decimal.format': 'decimal_format', 'time.precision.mode': 'times',
+        'binary.handling.mode': 'bytes', 'bigint.unsigned.handling.mode': 'unsigned', 'money.fraction.digits': 'money_scale',
+        'connector.class': 'database', 'unavailable.value.placeholder': 'placeholder',
+    }, {} -%}
+    {%- for name in short_names if settings[name] -%}{%- do hashed.update({short_names[name]: settings[name]}) -%}{%- endfor -%}
+    {%- set defaults = resequencer.connector_settings(none, {}) -%}
+    {%- for name in settings | sort if name not in short_names and settings[name] != defaults[name] -%}
+        {%- do hashed.update({name: settings[name]}) -%}
+    {%- endfor -%}
+    {%- do return(hashed) -%}
+{%- endmacro %}
+
+{% macro definition_hashes(feed) -%}
+    {#- The accepted values of `_definition`. A run writes the last one. Any other value needs a full refresh. -#}
+    {%- do return(resequencer.accepted_hashes(*feed.hashed.definition)) -%}
+{%- endmacro %}
+
+{% macro input_config_hash(spec, feed) -%}
+    {#- A hash of the other arguments. If it changes, the whole input is read again. -#}
+    {%- do return(resequencer.definition_hash(
+        feed.relation | string, resequencer._hash_of_reading(spec, feed), spec.loaded_at, config.get('on_schema_change') or 'ignore'
+    )) -%}
+{%- endmacro %}
+
+{% macro schema_hash(spec, feed, payload, ignored_columns) -%}
+    {#- SQL for a hash of the arguments and the types with which a version was read. -#}
+    hash({{ resequencer._hash_of_reading(spec, feed) }}, typeof({{ payload }}), {{ resequencer.definition_hash(ignored_columns) }})
+{%- endmacro %}
+
+{% macro payload_hash(spec, ignored_columns) -%}
+    {#- SQL for a hash of the column `payload`, without the ignored columns. -#}
+    {%- set fields = {} -%}
+    {%- for name in spec.payload if name not in ignored_columns -%}
+        {%- do fields.update({name: 'payload.' ~ resequencer.quoted_name(name)}) -%}
+    {%- endfor -%}
+    {%- if ignored_columns and fields -%}
+        xxhash64({{ resequencer.exact_json(resequencer.struct_of(fields)) }})
+    {%- elif ignored_columns and not spec.payload and modules.re.fullmatch('\\w+', ignored_columns[0]) -%}
+        xxhash64(regexp_replace({{ resequencer.exact_json('payload') }}, '(?i)"{{ ignored_columns[0] }}":[^,}]*', ''))
+    {%- else -%}
+        xxhash64({{ resequencer.exact_json('payload') }})
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro change_checksum(spec, feed) -%}
+    {#- SQL over unread_changes. `_checksum` is the sum of this over the rows of a key that one run has read. -#}
+    shiftright(xxhash64(
+        row_checksum, is_deleted, string(valid_from), load, schema_hash, {{ resequencer.input_config_hash(spec, feed) }}
+    ), 28)
+{%- endmacro %}
+
+{% macro _hash_of_reading(spec, feed) -%}
+    {#- A sample can change the values of upstream models, so it counts as other arguments. -#}
+    {%- set texts = feed.hashed -%}
+    {%- do return(resequencer.definition_hash(
+        resequencer.payload_fields(spec.columns, texts.unchanged_when), spec.filled, texts.deleted_when, texts.changed_at, texts.decoding,
+        resequencer.is_partial_run()
+    )) -%}
+{%- endmacro %}

@@ -1,0 +1,43 @@
+{% macro tracked_periods(states, spec, in_order) -%}
+    {#- The steps of states_of_versions for the argument `track`. They end in `_tracked_periods`. -#}
+    {%- set tracked -%}
+        struct(is_deleted{% for name in spec.track %}, state.{{ resequencer.quoted_name(name) }}{% endfor %})
+    {%- endset -%}
+    _period_bounds as (
+
+        -- Neighbours with equal tracked values are one period.
+        select
+            *,
+            not lag(tracked) over in_order <=> tracked as is_first,
+            not lead(tracked) over in_order <=> tracked as is_last
+        from (select *, {{ resequencer.exact_json(tracked) }} as tracked from {{ states }})
+        {{ in_order }}
+
+    ),
+
+    _numbered_periods as (
+
+        select
+            *,
+            (last(if(is_first, struct(valid_from), null), true) over in_order).valid_from as starts,
+            sum(int(is_first)) over in_order as period
+        from _period_bounds
+        {{ in_order }}
+
+    ),
+
+    _tracked_periods as (
+
+        -- A period has the start of its first version, and the values of its last. The others are its inner versions.
+        select * from (
+            select
+                *,
+                collect_list(if(is_sent and not is_last, struct(extra, payload), null)) over (
+                    partition by bucket, row_key, period
+                ) as inner_versions
+            from _numbered_periods
+        )
+        where is_last
+
+    )
+{%- endmacro %}

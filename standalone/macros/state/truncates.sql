@@ -1,0 +1,91 @@
+{#-
+    A truncate has these fields:
+      sort_key, valid_from  its place in the order, and its time. Both are null in an entry that only names a scope
+      scope                 the name of its table, or empty text
+      is_applied            see upgrade.sql
+-#}
+
+{% macro known_truncates(spec, feed, previous_run) -%}
+    {%- set truncates -%}
+        with _read_truncates as (
+
+            -- The truncates of this run. Every other change only adds the name of its table.
+            select collect_set({{ resequencer._truncate_of_change(previous_run) }}) as truncates
+            from _changes
+            where is_truncate or scope is not null
+
+        )
+        {%- if previous_run.is_incremental %},
+
+        _stored_and_new_truncates as (
+
+            select
+                {{ resequencer._stored_truncates('truncates[0]', previous_run) }}
+                || filter(truncates, one -> {{ resequencer._is_new('one', 'truncates[0]', spec, previous_run) }}) as truncates
+            from _read_truncates
+
+        )
+
+        -- latest_state needs only the newest truncate of each scope.
+        select sort_array(filter(truncates, one -> {{ spec.is_history | lower }} or not exists(
+            truncates, other -> other.scope = one.scope and array(other.sort_key) > array(one.sort_key)
+        ))) as truncates
+        from _stored_and_new_truncates
+        {%- else %}
+
+        select * from _read_truncates
+        {%- endif %}
+    {%- endset -%}
+    {{ feed.with_checked_scopes(truncates, feed) }}
+{%- endmacro %}
+
+{% macro is_new_truncate(spec, previous_run) -%}
+    {#- SQL over unread_changes: whether the row is a truncate that no earlier run has applied. -#}
+    {%- if spec.truncated_when -%}
+        {%- set truncate = resequencer._truncate_of_change(previous_run) -%}
+        is_truncate and exists(array({{ truncate }}), one -> {{ resequencer._is_new('one', truncate, spec, previous_run) }})
+    {%- else -%}
+        false
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro is_ended_by_truncate(feed) -%}
+    {#- SQL over a version: whether the truncate `one` ends it. -#}
+    if(sort_key is null, not one.is_applied, one.sort_key > sort_key and {{ feed.is_in_truncate }})
+{%- endmacro %}
+
+{% macro truncates_as_json(truncates) -%}
+    {%- set fields = {} -%}
+    {%- for name in resequencer.truncate_keys() -%}{%- do fields.update({name: 'one.' ~ name}) -%}{%- endfor -%}
+    {%- set stored = resequencer.with_stored_keys(resequencer.truncate_keys(), fields) -%}
+    {{ resequencer.exact_json('transform(' ~ truncates ~ ', one -> ' ~ stored ~ ')') }}
+{%- endmacro %}
+
+{% macro _truncate_of_change(previous_run) -%}
+    struct(
+        if(is_truncate, truncate_sort_key, null) as sort_key,
+        if(is_truncate, valid_from, null) as valid_from,
+        nvl(scope, '') as scope,
+        {{ previous_run.upgrade.has_only_old_rows | lower }} as is_applied
+    )
+{%- endmacro %}
+
+{% macro _is_new(one, example, spec, previous_run) -%}
+    {#- In latest_state, a truncate is also covered by a newer one. An array makes null values comparable. -#}
+    not exists(
+        {{ resequencer._stored_truncates(example, previous_run) }},
+        other -> other.scope = {{ one }}.scope
+        and array(other.sort_key) {% if spec.is_history %}={% else %}>={% endif %} array({{ one }}.sort_key)
+    )
+{%- endmacro %}
+
+{% macro _stored_truncates(example, previous_run) -%}
+    {#- SQL for the array of the stored truncates, with the type of `example`. -#}
+    {%- set keys, of_example = resequencer.truncate_keys(), {} -%}
+    {%- for name in keys -%}{%- do of_example.update({name: example ~ '.' ~ name}) -%}{%- endfor -%}
+    {%- set lists = resequencer.from_exact_json(
+        resequencer.sql_text('[' ~ previous_run.truncates | join(',') ~ ']'),
+        'array(array(' ~ resequencer.with_stored_keys(keys, of_example) ~ '))'
+    ) -%}
+    array_distinct(transform(flatten({{ lists }}), stored -> {{ resequencer.struct_of(resequencer.fields_of_stored(keys, 'stored')) }}))
+{%- endmacro %}

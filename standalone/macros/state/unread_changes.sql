@@ -1,0 +1,36 @@
+{% macro unread_changes(spec, feed, previous_run) -%}
+    {#- The input's rows in the columns of the later stages. Only this stage and the feed see the input's own columns. -#}
+    {%- set is_truncate = 'coalesce(' ~ (spec.truncated_when or 'false') ~ ', false)' -%}
+    {%- set payload = resequencer.struct_of(spec.payload) if spec.payload else 'struct(*)' -%}
+    select
+        *,
+        {{ resequencer.schema_hash(spec, feed, 'payload', previous_run.ignored_columns) }} as schema_hash
+    from (
+        select
+            {{ resequencer.struct_of(resequencer.key_columns(spec)) }} as row_key,
+            {{ feed.sort_key }} as sort_key,
+            {{ payload }} as payload,
+            coalesce({{ spec.deleted_when or 'false' }}, false) as is_deleted,
+            {{ is_truncate }} as is_truncate,
+            {{ feed.truncate_sort_key }} as truncate_sort_key,
+            {{ feed.scope }} as scope,
+            {{ feed.origin }} as origin,
+            {%- if spec.is_history %}
+            {{ spec.changed_at or spec.order_by[0] }} as valid_from,
+            {%- else %}
+            boolean(null) as valid_from,
+            {%- endif %}
+            {%- if feed.loaded_at %}
+            {{ resequencer.load_number(feed.loaded_at) }} as load,
+            {%- else %}
+            bigint(null) as load,
+            {%- endif %}
+            {%- if previous_run.is_incremental %}
+            typeof({{ feed.loaded_at or 'null' }}) as load_type,
+            {{ feed.checksum or resequencer.checksum_of(spec.order_by + (spec.payload.values() | list or [payload])) }} as row_checksum,
+            {{ resequencer.sort_key_hash_of_0_5(feed, previous_run) }} as sort_key_hash_of_0_5,
+            {%- endif %}
+            {{ resequencer.struct_or_null(feed.diagnostics) }} as diagnostics
+        from {{ feed.unread_rows(feed, previous_run) }}
+    )
+{%- endmacro %}
