@@ -10,6 +10,7 @@ import argparse
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from configparser import ConfigParser
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
@@ -25,6 +26,8 @@ from lint.shared_columns import shared_column_faults
 ROOT = Path(__file__).resolve().parents[1]
 
 MACRO_FOLDERS = ("macros", "standalone/macros")
+# The macros in these folders keep sqlfluff's limit for the length of a line.
+SHORT_LINE_FOLDERS = ("standalone/macros",)
 # The folders of the steps between routed records and the ledger's commit.
 STEPS = {"batch", "ordering", "ledger", "features"}
 LEDGER = "resequencer__ledger"
@@ -316,6 +319,19 @@ class Project:
             if lacks_return(macro)
         ]
 
+    def long_lines(self) -> list[str]:
+        """Return a message for each line of a macro that is over the limit. sqlfluff reads no macro files."""
+        settings = ConfigParser()
+        settings.read([ROOT / ".sqlfluff"])
+        limit = settings.getint("sqlfluff", "max_line_length")
+        return [
+            f"{self.shown(path)}:{number} has {len(line)} characters, and the limit is {limit}"
+            for folder in SHORT_LINE_FOLDERS
+            for path in sorted((self.root / folder).rglob("*.sql"))
+            for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
+            if len(line) > limit
+        ]
+
     def untested_models(self) -> list[str]:
         """Return a message for each required data test that a model lacks.
 
@@ -431,6 +447,7 @@ class Project:
                 *self.columns_without_their_block(),
                 *shared_column_faults(self.root),
             ],
+            "long lines in macros": self.long_lines(),
             "macros neither public nor private": self.unmarked_macros(),
             "macros that end without a return": self.unended_macros(),
             "private macros outside their file": self.leaked_macros(),

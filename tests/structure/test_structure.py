@@ -81,6 +81,7 @@ def test_each_check_finds_its_faults(tmp_path: Path) -> None:
         "descriptions and unit tests of steps": 2,
         # Of five models two are described and one has columns, one of which is not described.
         "descriptions of models and columns": 8,
+        "long lines in macros": 0,
         # None of four is on a page.
         "macros neither public nor private": 3,
         "macros that end without a return": 0,
@@ -88,6 +89,13 @@ def test_each_check_finds_its_faults(tmp_path: Path) -> None:
         # None of the five has a test of its key; the ledger is for everybody.
         "tests of models": 6,
     }
+
+
+def test_a_long_line_of_a_standalone_macro_is_named(tmp_path: Path) -> None:
+    files = {"standalone/macros/wide.sql": "-" * 140 + "\n" + "-" * 141}
+    assert project(tmp_path, files).long_lines() == [
+        "standalone/macros/wide.sql:2 has 141 characters, and the limit is 140"
+    ]
 
 
 def test_faults_of_documentation_are_named(tmp_path: Path) -> None:
