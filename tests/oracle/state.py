@@ -7,13 +7,16 @@ UNCHANGED = "unchanged"
 def versions_of_loads(loads, has_load_times):
     """The distinct versions of one key that an incremental model has read. The winner of a tie comes last.
 
-    A later load wins a tie. Without load times, it replaces the versions with its order values instead.
+    A later load wins a tie. Without load times, a new version replaces those with its order values instead.
+    A load that only repeats known versions changes nothing then, because their ties may have expired.
     Within a load, a delete wins. A hash decides the remaining ties, and the oracle does not model it.
     """
     versions = []
     for load in loads:
-        replaced = set() if has_load_times else {one["key"] for one in load}
-        versions = [one for one in versions if one["key"] not in replaced]
+        if not has_load_times:
+            replaced = {one["key"] for one in load if one not in versions}
+            versions = [one for one in versions if one["key"] not in replaced]
+            load = [one for one in load if one["key"] in replaced]
         for version in sorted(load, key=lambda one: one["is_deleted"]):
             versions = [*(one for one in versions if one != version), version]
     return versions
