@@ -14,6 +14,7 @@ from bench import (
     growth,
     history,
     macro,
+    many_keys,
     package,
     peers,
     releases,
@@ -26,7 +27,7 @@ from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "peers", "macro-growth", "macro-process", "state-relation", "state", "debezium", "first-build", "first-run",
+    "peers", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "soak",
 ]  # fmt: skip
@@ -41,7 +42,7 @@ def main() -> None:
     os.chdir(ROOT)
     results = report.Results()
     with tempfile.TemporaryDirectory(prefix="resequencer_bench_") as name:
-        lake = Lake(Path(name))
+        lake = adapters.stock_lake(Path(name)) if arguments.stock else Lake(Path(name))
         for measure in _measure(lake, chosen, arguments.arrivals, arguments.rounds, baseline):
             results.add(folder, measure)
         if "soak" in chosen:
@@ -60,8 +61,9 @@ def _parser() -> argparse.ArgumentParser:
         "--baseline",
         type=Path,
         default=ROOT,
-        help="another checkout, for macro-process, state-relation, first-… and wait-…",
+        help="another checkout, for macro-process, debezium, state…, first-… and wait-…",
     )
+    add("--stock", action="store_true", help="use stock dbt-spark, with a profile that only enables Delta")
     add("--soak-runs", type=int, default=500, help="runs of row soak; its first hour deletes no data file")
     add("--results", type=Path, default=ROOT / "bench" / "results", help="folder for the results")
     return parser
@@ -76,8 +78,9 @@ def _measure(
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: macro.whole_process(lake, rounds, baseline),
         "state-relation": lambda: state.of_relation(lake, count, rounds, baseline),
-        "state": lambda: [state.of_ruleset(lake, count, rounds)],
-        "debezium": lambda: change_log.mirror(lake, count, rounds),
+        "state": lambda: state.of_ruleset(lake, count, rounds, baseline),
+        "debezium": lambda: change_log.mirror(lake, count, rounds, baseline),
+        "state-keys": lambda: many_keys.growth(lake, arrivals or 5 * MILLION, rounds, baseline),
         "first-build": lambda: [package.first_build(lake.home, rounds, baseline)],
         "first-run": lambda: [releases.first_run(lake.home / "clone", rounds, baseline)],
         "stream": lambda: [peers.against_streaming(lake, rounds)],

@@ -29,13 +29,19 @@ def against_bundled(home: Path, count: int, rounds: int) -> Iterator[Measure]:
             yield Measure(row, f"{size or 1000:,} new arrivals on dbt-spark", "the bundled adapter", pairs)
 
 
+def stock_lake(folder: Path) -> Lake:
+    """A lake on stock dbt-spark. Its Spark keeps its files in the working directory, so this changes that."""
+    os.chdir(folder)
+    os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
+    return Lake(folder, ROOT / "integration_tests")
+
+
 @cache
 def _lake(home: Path, is_stock: bool) -> Lake:
     folder = home / ("stock" if is_stock else "bundled")
     folder.mkdir()
     os.chdir(folder)
-    os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
-    return Lake(folder, ROOT / "integration_tests" if is_stock else ROOT)
+    return stock_lake(folder) if is_stock else Lake(folder)
 
 
 def _run(home: Path, side: str, size: int) -> float:

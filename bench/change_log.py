@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
+from pathlib import Path
 
-from bench.lake import Lake, seconds
+from bench.lake import ROOT, Lake, seconds
 from bench.macro import model_seconds, user_project
-from bench.measures import Measure, in_pairs, in_rounds
+from bench.measures import Measure, in_rounds
 
 KEYS, CHANGES = 50_000, 1_000
 _MODEL = """
@@ -57,9 +58,9 @@ when not matched then insert *
 class _Mirror:
     """A log, its model and a hand-written copy. The methods return seconds."""
 
-    def __init__(self, lake: Lake, name: str, count: int) -> None:
+    def __init__(self, lake: Lake, name: str, count: int, checkout: Path = ROOT) -> None:
         self._lake, self._name, self._log, self._load, self._count = lake, name, f"default.{name}_log", 0, 0
-        self._project = user_project(lake.home / name, _MODEL % self._log)
+        self._project = user_project(lake.home / name, _MODEL % self._log, checkout)
         self._land(count)
 
     def build(self) -> float:
@@ -98,21 +99,31 @@ class _Mirror:
             self._lake.spark.sql(events).write.format("delta").mode("append").saveAsTable(table)
 
 
-def mirror(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
-    """debezium-first, debezium-growth, debezium-merge: a first load, and small loads after a small load."""
+def mirror(lake: Lake, count: int, rounds: int, baseline: Path) -> Iterator[Measure]:
+    """debezium-first, debezium-growth, debezium-merge: a first load, and small loads after a small load.
+
+    With a baseline, two further rows compare the first and the small loads with that checkout.
+    """
     short, long = _Mirror(lake, "short", count // 10), _Mirror(lake, "long", count)
     short.build()
     short.build_by_hand()
-    pairs = in_pairs(long.build, long.build_by_hand, rounds, warm_up=0)
-    yield Measure("debezium-first", f"a first load of {count:,} events", "a hand-written one", pairs)
+    builds = {"long": long.build, "merge": long.build_by_hand}
+    merges = {"short": short.merge, "long": long.merge, "merge": long.merge_by_hand}
+    if baseline != ROOT:
+        before = _Mirror(lake, "before", count, baseline)
+        builds["baseline"], merges["baseline"] = before.build, before.merge
 
+    first = list(in_rounds(builds, rounds, warm_up=0))
     # The run after the first load reads that load again.
-    sides = {"short": short.merge, "long": long.merge, "merge": long.merge_by_hand}
-    _, *times = in_rounds(sides, rounds + 1, warm_up=0)
+    _, *later = in_rounds(merges, rounds + 1, warm_up=0)
     long.check()
-    for row, side, against in (
-        ("growth", "short", f"after {count // 10:,}"),
-        ("merge", "merge", "a hand-written merge"),
+    first_load, small_load = f"a first load of {count:,} events", f"{CHANGES:,} events after {count:,}"
+    for row, what, times, side, against in (
+        ("first", first_load, first, "merge", "a hand-written one"),
+        ("first-baseline", first_load, first, "baseline", "the baseline"),
+        ("growth", small_load, later, "short", f"after {count // 10:,}"),
+        ("merge", small_load, later, "merge", "a hand-written merge"),
+        ("baseline", small_load, later, "baseline", "the baseline"),
     ):
-        pairs = [(one["long"], one[side]) for one in times]
-        yield Measure(f"debezium-{row}", f"{CHANGES:,} events after {count:,}", against, pairs)
+        if side in times[0]:
+            yield Measure(f"debezium-{row}", what, against, [(one["long"], one[side]) for one in times])

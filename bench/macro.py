@@ -26,12 +26,12 @@ def _call(relation: str) -> str:
     )
 
 
-def user_project(folder: Path, model: str, has_package: bool = True) -> Path:
-    """Write a project whose only model has the folder's name."""
+def user_project(folder: Path, model: str, checkout: Path | None = ROOT) -> Path:
+    """Write a project with the macros of a checkout. Its only model has the folder's name."""
     for part in ("models", "dbt_packages"):
         (folder / part).mkdir(parents=True)
-    if has_package:
-        (folder / "dbt_packages/resequencer").symlink_to(ROOT / "standalone")
+    if checkout:
+        (folder / "dbt_packages/resequencer").symlink_to(checkout / "standalone")
     (folder / "dbt_project.yml").write_text(
         "{name: user, profile: resequencer, flags: {send_anonymous_usage_stats: false}}"
     )
@@ -91,9 +91,7 @@ def whole_process(lake: Lake, rounds: int, baseline: Path) -> Iterator[Measure]:
     rows = f"parquet.`{lake.home}/ten_rows`"
 
     def run(model: str, checkout: Path | None) -> float:
-        project = user_project(lake.home / uuid4().hex / "ten", _TABLE + model, has_package=False)
-        if checkout:
-            (project / "dbt_packages/resequencer").symlink_to(checkout / "standalone")
+        project = user_project(lake.home / uuid4().hex / "ten", _TABLE + model, checkout)
         command = [
             sys.executable,
             "-m",

@@ -30,22 +30,36 @@ when not matched then insert *
 """
 
 
-def of_ruleset(lake: Lake, keys: int, rounds: int) -> Measure:
-    """state: the model reads the ledger, whose own run is not timed."""
-    project = user_project(lake.home / "of_ruleset", _CONFIG + _OF_RULESET, has_package=False)
-    (project / "dbt_packages" / "resequencer").symlink_to(ROOT)
+def of_ruleset(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[Measure]:
+    """state: the model reads the ledger, whose own run is not timed.
+
+    With a baseline, row state-ruleset-baseline compares the model with that checkout's, on the same ledger.
+    """
+    checkouts = {"of_ruleset": ROOT} | ({"of_ruleset_before": baseline} if baseline != ROOT else {})
+    projects = {name: user_project(lake.home / name, _CONFIG + _OF_RULESET, None) for name in checkouts}
+    for name, checkout in checkouts.items():
+        (projects[name] / "dbt_packages/resequencer").symlink_to(checkout)
+    run = partial(
+        lake.dbt, "run", "--select", schema="state", rulesets=[{"name": "bench"}],
+        arrivals_relation="default.changes", arrivals_cursor="sequence_number",
+    )  # fmt: skip
+    times: dict[str, list[float]] = {name: [] for name in projects}
 
     def model(batch: int) -> float:
         _land(lake, "default.changes", keys, batch)
-        lake.dbt(
-            "run", "--select", "+of_ruleset", schema="state", project=project, rulesets=[{"name": "bench"}],
-            arrivals_relation="default.changes", arrivals_cursor="sequence_number",
-        )  # fmt: skip
-        return lake.execution("of_ruleset", "compile", "execute", project=project)
+        run("+resequencer__released", project=projects["of_ruleset"])
+        for name, project in sorted(projects.items(), reverse=batch % 2 == 0):
+            run(name, project=project)
+            times[name].append(lake.execution(name, "compile", "execute", project=project))
+        return times["of_ruleset"][-1]
 
     rows = "state.resequencer__released where batch_id"
     pairs = _against_merge(lake, model, "state.of_ruleset", rows, "sequence_id, message_id, body", rounds)
-    return Measure("state", f"{CHANGES:,} changes into {keys:,} keys", "a hand-written merge", pairs)
+    what = f"{CHANGES:,} changes into {keys:,} keys"
+    yield Measure("state", what, "a hand-written merge", pairs)
+    if baseline != ROOT:
+        pairs = list(zip(times["of_ruleset"], times["of_ruleset_before"], strict=True))[-rounds:]
+        yield Measure("state-ruleset-baseline", what, "the baseline", pairs)
 
 
 def of_relation(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[Measure]:
@@ -54,10 +68,7 @@ def of_relation(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[
     With a baseline, row state-baseline compares the model with that checkout's, which has its own input.
     """
     project = user_project(lake.home / "of_relation", _CONFIG + _OF_RELATION)
-    other = user_project(
-        lake.home / "other", _CONFIG + _OF_RELATION.replace("events", "other"), has_package=False
-    )
-    (other / "dbt_packages/resequencer").symlink_to(baseline / "standalone")
+    other = user_project(lake.home / "other", _CONFIG + _OF_RELATION.replace("events", "other"), baseline)
     other_times = []
 
     def model(batch: int) -> float:
