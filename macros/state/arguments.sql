@@ -10,13 +10,19 @@
     {%- do return(result) -%}
 {%- endmacro %}
 
-{% macro check_state_model(key, definitions, written) -%}
+{% macro check_state_model(key, definitions, added_columns, user_columns=none) -%}
     {#-
-        Checks the config of an incremental model. `key` is its unique key, and `written` has its columns. Only changed sequences are computed again,
+        Checks an incremental model as check_merge_config does. Only changed sequences are computed again,
         so each stored row must have one of the `definitions`, which are hashes of the arguments.
     -#}
-    {%- do check_merge_config(key, written) -%}
-    {%- if is_incremental() and run_query('select 1 from ' ~ this ~ ' where _definition not in (' ~ definitions | join(', ') ~ ') limit 1').rows -%}
+    {%- do check_merge_config(key, added_columns, user_columns or added_columns) -%}
+    {%- if not is_incremental() -%}{%- do return(none) -%}{%- endif -%}
+    {%- if run_query('select 1 from ' ~ this ~ ' where _definition not in (' ~ definitions | join(', ') ~ ') limit 1').rows -%}
         {%- do exceptions.raise_compiler_error(changed_arguments_error()) -%}
+    {%- endif -%}
+    {%- if hides_stored_rows(key) -%}
+        {%- set columns = key | join(', ') -%}
+        {%- set query = 'select to_json(struct(' ~ columns ~ ')) from ' ~ this ~ ' group by ' ~ columns ~ ' having count(*) > 1 limit 1' -%}
+        {%- for row in run_query(query).rows -%}{%- do exceptions.raise_compiler_error(stored_twice_error() ~ row[0]) -%}{%- endfor -%}
     {%- endif -%}
 {%- endmacro %}

@@ -4,7 +4,7 @@
     {%- set spec = _spec_of_ruleset(group, arguments) -%}
     {%- set layout = stored_layout(ruleset, spec) -%}
     {%- do check_state_model(['sequence_id', 'version_number'] if spec.is_history else ['sequence_id'], layout.definitions,
-        spec.added_columns + spec.columns | list) -%}
+        spec.added_columns, spec.columns | list) -%}
     {%- set unread = new_batches(ref('resequencer', 'resequencer__released')) -%}
 
     {%- set versions -%}

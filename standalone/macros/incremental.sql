@@ -35,8 +35,11 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro check_merge_config(key, written) -%}
-    {#- Stops an incremental model unless it merges whole rows by `key`. `written` has the macro's columns, if they are known. -#}
+{% macro check_merge_config(key, added_columns, user_columns=none) -%}
+    {#-
+        Stops an incremental model unless it merges by `key`, and updates the columns that the macro adds.
+        `user_columns` has the other columns of the macro's result, if they are known.
+    -#}
     {%- if not resequencer.is_incremental_model() -%}{%- do return(none) -%}{%- endif -%}
     {%- set strategy = config.get('incremental_strategy') or ('merge' if target.type == 'databricks' else 'append') -%}
     {%- if strategy != 'merge' or resequencer.configured_key() | sort != key | sort -%}
@@ -46,9 +49,12 @@
         ) -%}
     {%- endif -%}
 
-    {%- do resequencer._check_predicates(resequencer._plain_names(key)) -%}
-    {%- if written or resequencer.is_building() -%}
-        {%- do resequencer._check_updated_columns(resequencer._plain_names(key), resequencer._plain_names(written or [])) -%}
+    {%- do resequencer._check_skipped_columns(key, added_columns, user_columns) -%}
+    {%- if resequencer.hides_stored_rows(key) and resequencer.is_building() -%}
+        {%- do resequencer.warn_of_input(
+            'The config incremental_predicates is safe only if it holds for every stored row that a run can change.'
+            ~ ' Otherwise the merge stores that row twice.'
+        ) -%}
     {%- endif -%}
 
     {#- dbt-spark ignores these configs. -#}
@@ -65,29 +71,49 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro _check_predicates(key) -%}
-    {#- A predicate is harmless if it repeats the comparison of a key column. -#}
-    {%- for name in ['incremental_predicates', 'predicates'] -%}
-        {%- for predicate in resequencer._plain_names(resequencer._configured_list(name)) -%}
-            {%- set sides = modules.re.findall('^dbt_internal_\\w+[.](\\w+) *(?:=|<=>) *dbt_internal_\\w+[.](\\w+)$', predicate) -%}
-            {%- if not (sides and sides[0][0] == sides[0][1] and sides[0][0] in key) -%}
-                {%- do resequencer._refuse_config(name, 'hide stored rows from the merge, which would then store them twice') -%}
-            {%- endif -%}
-        {%- endfor -%}
-    {%- endfor -%}
-{%- endmacro %}
-
-{% macro _check_updated_columns(key, written) -%}
-    {#- The merge may skip the key, and the columns that the model adds to the macro's. -#}
-    {%- set updated = resequencer._plain_names(resequencer._configured_list('merge_update_columns')) -%}
-    {%- for name in (written or ['the other columns']) if updated and name not in updated + key -%}
-        {%- do resequencer._refuse_config('merge_update_columns', 'leave stale values in ' ~ name) -%}
-    {%- endfor -%}
-    {%- for name in resequencer._plain_names(resequencer._configured_list('merge_exclude_columns')) -%}
-        {%- if name not in key and (not written or name in written or name.startswith('_own_')) -%}
-            {%- do resequencer._refuse_config('merge_exclude_columns', 'leave stale values in ' ~ name) -%}
+{% macro hides_stored_rows(key) -%}
+    {#- Whether a predicate of the merge does more than repeat the comparison of a key column. -#}
+    {%- set predicates = resequencer._configured_list('incremental_predicates') + resequencer._configured_list('predicates') -%}
+    {%- for predicate in resequencer._plain_names(predicates) -%}
+        {%- set sides = modules.re.findall('^dbt_internal_\\w+[.](\\w+) *(?:=|<=>) *dbt_internal_\\w+[.](\\w+)$', predicate) -%}
+        {%- if not (sides and sides[0][0] == sides[0][1] and sides[0][0] in resequencer._plain_names(key)) -%}
+            {%- do return(true) -%}
         {%- endif -%}
     {%- endfor -%}
+    {%- do return(false) -%}
+{%- endmacro %}
+
+{% macro stored_twice_error() -%}
+    {%- do return(
+        model.name ~ ' stores a key twice, which the config incremental_predicates can cause.'
+        ~ ' Fix: delete the outdated row, and correct or remove that config. The key: '
+    ) -%}
+{%- endmacro %}
+
+{% macro _check_skipped_columns(key, added_columns, user_columns) -%}
+    {#- A merge may skip the key, and the columns that a select around the macro adds. -#}
+    {%- set key = resequencer._plain_names(key) -%}
+    {%- set added = resequencer._plain_names(added_columns) | reject('in', key) | list -%}
+    {%- set of_user = resequencer._plain_names(user_columns or []) | reject('in', key) | list -%}
+    {%- set updated = resequencer._plain_names(resequencer._configured_list('merge_update_columns')) -%}
+    {%- set excluded = resequencer._plain_names(resequencer._configured_list('merge_exclude_columns')) | reject('in', key) | list -%}
+
+    {%- for name in added if updated and name not in updated -%}
+        {%- do resequencer._refuse_config('merge_update_columns', 'leave stale values in ' ~ name) -%}
+    {%- endfor -%}
+    {%- for name in excluded if name in added or name.startswith('_own_') -%}
+        {%- do resequencer._refuse_config('merge_exclude_columns', 'leave stale values in ' ~ name) -%}
+    {%- endfor -%}
+
+    {%- set skipped = excluded | select('in', of_user if user_columns else excluded) | list -%}
+    {%- if updated -%}
+        {%- set skipped = (of_user if user_columns else ['the columns that it does not list']) | reject('in', updated) | list -%}
+    {%- endif -%}
+    {%- if skipped and resequencer.is_building() -%}
+        {%- do resequencer.warn_of_input(
+            'The merge skips ' ~ skipped | join(', ') ~ '. That is safe only if all input rows of one key have the same value there.'
+        ) -%}
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro _refuse_config(name, harm) -%}

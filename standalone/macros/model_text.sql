@@ -13,6 +13,12 @@
     {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer._model_code()) is not none) -%}
 {%- endmacro %}
 
+{% macro model_is_bare_call() -%}
+    {#- Whether the model ends with the call of a macro of this package, so that no select is around it. -#}
+    {%- set last_call = '(?s)[{][{][-\\s]*resequencer[.](?:(?![{][{]).)*[}][}]\\s*$' -%}
+    {%- do return(modules.re.search(last_call, resequencer._model_code()) is not none) -%}
+{%- endmacro %}
+
 {% macro _model_code() -%}
     {%- set quoted = "'(?:[^'\\\\]|\\\\.)*'" ~ '|"(?:[^"\\\\]|\\\\.)*"|`[^`]*`' -%}
     {%- set comments = '[{]#.*?#[}]|--[^\\n]*|/[*].*?[*]/' -%}

@@ -33,5 +33,19 @@
     {#- {name: type}, in the order of the columns. -#}
     {%- set types = {} -%}
     {%- for row in run_query('describe query select * from ' ~ relation).rows -%}{%- do types.update({row[0]: row[1]}) -%}{%- endfor -%}
+    {#- Spark shortens the description of a large struct. -#}
+    {%- for name in types | list if ' more field' in types[name] -%}
+        {%- set query = 'select typeof(first(' ~ resequencer.quoted_name(name) ~ ')) from (select * from ' ~ relation ~ ' limit 0)' -%}
+        {%- do types.update({name: run_query(query).rows[0][0]}) -%}
+    {%- endfor -%}
     {%- do return(types) -%}
+{%- endmacro %}
+
+{% macro types_of_expressions(relation, expressions) -%}
+    {#- {SQL: type}. It is empty if a separate query may not find the input. -#}
+    {%- if not (expressions and resequencer.can_be_queried(relation, expressions)) -%}{%- do return({}) -%}{%- endif -%}
+    {%- set query -%}
+        (select {% for sql in expressions %}{{ sql }} as _type_{{ loop.index }}, {% endfor %}0 as _type_0 from {{ relation }})
+    {%- endset -%}
+    {%- do return(dict(zip(expressions, resequencer.types_of_columns(query).values()))) -%}
 {%- endmacro %}

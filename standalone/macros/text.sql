@@ -40,7 +40,9 @@
 
 {% macro names_where(conditions) -%}
     {#- SQL for an array of the names whose condition is true, from {name: SQL}. -#}
-    filter(array(
-        {%- for name in conditions %}if({{ conditions[name] }}, {{ resequencer.sql_text(name) }}, null), {% endfor -%}
-    string(null)), _name -> _name is not null)
+    filter(zip_with(
+        array({% for name in conditions %}{{ resequencer.sql_text(name) }}, {% endfor %}''),
+        array({% for name in conditions %}{{ conditions[name] }}, {% endfor %}false),
+        (_name, _holds) -> if(_holds, _name, null)
+    ), _name -> _name is not null)
 {%- endmacro %}

@@ -101,9 +101,18 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         ordered=merged_by("_row_key", merge_exclude_columns=["created_at"]) + ordered,
         latest=merged_by("id", incremental_predicates=["DBT_INTERNAL_DEST.id = DBT_INTERNAL_SOURCE.id"])
         + call("latest_state", table, **STATE, ignore_nulls=["note"]),
+        pruned=merged_by(
+            "id", incremental_predicates=["DBT_INTERNAL_DEST.n > 3"], merge_exclude_columns=["load"]
+        )
+        + "-- We dropped _oldest.\n{# select _remembered from #}"
+        + call("latest_state", table, **STATE),
         tracked=merged_by(HISTORY) + call("state_history", table, **STATE, track="note"),
     )
     user.dbt("run")
+    skips, predicates = user.log
+    assert "pruned: The merge skips load. That is safe only if" in skips
+    assert "pruned: The config incremental_predicates is safe only if" in predicates
+    assert "_oldest" not in user.spark.table(f"{user.schema}.pruned").columns
     user.replace("changes", COLUMNS, rows[1:])
     user.dbt("run", "--sample", "1 day", "--select", "ordered")
 
@@ -120,7 +129,8 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     as_table = f"{{{{ config(materialized='table', file_format='{FILE_FORMAT}') }}}}"
     user.models(
         tracked=merged_by(HISTORY) + call("state_history", table, **STATE),
-        pruned=merged_by("_row_key", incremental_predicates=["DBT_INTERNAL_DEST.load > 1"]) + ordered,
+        pruned=merged_by("id")
+        + call("latest_state", f"'(select * from {user.schema}.changes where id = 1)'", **STATE),
         excluded=merged_by("_row_key", merge_exclude_columns=["VERDICT"]) + ordered,
         partial=merged_by("id", merge_update_columns=["note"]) + call("latest_state", table, **STATE),
         null_key=merged_by("id") + call("latest_state", table, **STATE),
@@ -135,7 +145,7 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         "ordered": 'The row: {"sequence":{"id":1},"number":1,',
         "latest": "key column id is null",
         "tracked": "was built with other arguments",
-        "pruned": "The config incremental_predicates",
+        "pruned": "stores a key twice, which the config incremental_predicates can cause",
         "excluded": "stale values in verdict",
         "partial": "The config merge_update_columns",
         "null_key": "key column id is null",
@@ -167,7 +177,8 @@ def test_a_change_feed_and_unusual_keys_continue(user):
     user.dbt("run")
 
     user.rows("update {s}.bins set qty = 11 where id = 1")
-    user.rows("insert overwrite {s}.bins values (1, 12), (3, 30), (4, 40)")
+    user.rows("insert overwrite {s}.bins values (1, 12), (3, 30), (5, 40)")
+    user.rows("update {s}.bins set id = 4 where id = 5")
     user.append("events", columns, [(b"\x81\x01", 1, 2)])
     assert any("bins', 2)" in one.node.compiled_code for one in user.dbt("run"))
     assert user.rows("select id, qty from {s}.stock where not is_deleted order by id") == [

@@ -37,6 +37,17 @@ def draw_loads(arguments, count):
             rows = draw.choice([[one], [one], [one, one], *(ties if "loaded_at" in arguments else [])])
             for load, row in zip(sorted(draw.sample(range(count), len(rows))), rows, strict=True):
                 loads[load] += [(*row, load)] * draw.choice([1, 1, 2])
+            # Two rows tie in one load. One of them expires, and the other is still there in the next load.
+            if (
+                "loaded_at" not in arguments
+                and len(rows) == 1
+                and load + 1 < count
+                and one[4] == "U"
+                and draw.random() < 0.4
+            ):
+                delete = (*other[:4], "D", *other[5:])
+                loads[load].append((*delete, load))
+                loads[load + 1].append((*draw.choice([one, delete]), load))
     for load, lsn in ((0, 4), (count - 1, 2 if "loaded_at" in arguments else 7)):
         loads[load] += [(None, None, lsn, 1, "T", None, None, None, load)] * ("truncated_when" in arguments)
     return loads
@@ -98,6 +109,7 @@ def test_incremental_models_of_an_expiring_input_agree_with_the_oracle(user):
     models = {
         "latest": ("latest_state", ALL | CURSOR),
         "tracked": ("state_history", ALL | {"track": ["price"]}),
+        "expiring": ("latest_state", ALL),
     }
 
     def catch_mutants(loads):
@@ -105,14 +117,14 @@ def test_incremental_models_of_an_expiring_input_agree_with_the_oracle(user):
         query, wanted = result.node.compiled_code, by_the_oracle(*models["latest"], loads["latest"])
         for old, new in {
             "or one is not null": "or one.supplies is null",
-            "|| filter(truncates, one ->": "|| filter(truncates, one -> false and",
+            "known || filter(": "filter(",
             "struct(load, is_deleted, payload_hash)": "struct(is_deleted, payload_hash)",
         }.items():
             assert old in query
             assert found(user, "latest_state", f"({query.replace(old, new)})") - wanted, old
 
     loads = run_loads(user, models, 3, catch_mutants)["latest"]
-    assert [user.rows(one.node.compiled_code) for one in user.dbt("compile")] == [[], []], (
+    assert [user.rows(one.node.compiled_code) for one in user.dbt("compile")] == [[], [], []], (
         "no key has changed"
     )
     assert user.rows("select * from {s}.latest where is_deleted and _remembered rlike '\"[ab][0-9]'") == []

@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 
+import pytest
 from tests.support.change_events import debezium, event
 from tests.support.user_project import call, merged_by
 
@@ -22,7 +23,7 @@ EVERY_ARGUMENT = ROWS | {
 }  # fmt: skip
 HISTORY = ["id", "version_number"]
 STORED = "_checksum, _definition, _remembered, _last_run, _last_load"
-LATER_KEYS = set()
+LATER_KEYS = {"order_types", "first_load", "first_load_rows"}
 
 
 def of_release_0_6(row):
@@ -46,13 +47,19 @@ def typical_models():
     }
 
 
-def test_incremental_models_store_the_pinned_values(user):
+def land(user):
+    """The name of the input is part of a hash, so it is the same in every test."""
     user.rows("create schema if not exists pinned")
     for table, columns, rows in (
         ("changes", "id int, n int, op string, email string, bio string, load int", CHANGES),
         ("events", "value string, load int", EVENTS),
     ):
-        user.spark.createDataFrame(rows, columns).write.mode("overwrite").saveAsTable(f"pinned.{table}")
+        user.rows(f"drop table if exists pinned.{table}")
+        user.spark.createDataFrame(rows, columns).coalesce(1).write.saveAsTable(f"pinned.{table}")
+
+
+def test_incremental_models_store_the_pinned_values(user):
+    land(user)
     user.models(**typical_models())
     found = [
         {"model": one.node.name} | of_release_0_6(row)
@@ -60,3 +67,36 @@ def test_incremental_models_store_the_pinned_values(user):
         for row in user.rows(f"select {STORED} from ({one.node.compiled_code}) order by id, _remembered")
     ]
     assert found == [json.loads(line) for line in PINNED.read_text().splitlines()]
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        ["latest", "mirror"],
+        pytest.param(["of_cte", "periods", "mirror_periods"], marks=pytest.mark.long(part="standalone")),
+    ],
+)
+def test_incremental_models_of_release_0_6_continue_from_their_cursor(user, names):
+    land(user)
+    user.models(**{name: typical_models()[name] for name in names})
+    with user.release("cc338f32"):
+        user.dbt("run")
+
+    # A run that read the whole input again would find the rows of load 0.
+    user.rows("insert into pinned.changes values (1, 3, 'U', null, 'same', 3), (9, 1, 'U', null, null, 0)")
+    later = event("u", 40, sent=4, id=1, bio="__debezium_unavailable_value", total="AA==")
+    user.rows(f"insert into pinned.events values ('{later}', 3), ('{event('c', 41, id=9)}', 0)")
+    user.dbt("run")
+    for name, query, rows in [
+        ("latest", "select id, n, email, bio from {} where not is_deleted", [(1, 3, "a@x", "long")]),
+        ("mirror", "select id, bio, int(total) from {}", [(1, "long", 0), (2, "b", None)]),
+        ("of_cte", "select id, n from {}", [(1, 3), (2, 3), (9, 1)]),
+        ("periods", "select n, email from {} where id <> 2", [(1, "a@x"), (2, "a@x"), (3, "a@x")]),
+        (
+            "mirror_periods",
+            "select version_number, text from {} where id = 1",
+            [(1, "long"), (2, "long"), (3, "long")],
+        ),
+    ]:
+        if name in names:
+            assert user.rows(query.format("{s}." + name) + " order by 1") == rows

@@ -32,7 +32,7 @@ def test_the_merge_config_is_judged_by_what_the_adapter_does(call_macro):
             "this": {"identifier": "orders"},
             "execute": True,
         }
-        call_macro("check_merge_config", context=context, key=["id"], written=["note"])
+        call_macro("check_merge_config", context=context, key=["id"], added_columns=["is_deleted"])
 
     check("databricks", skip_matched_step="false")
     check("spark", incremental_strategy="merge", not_matched_by_source_action="delete")

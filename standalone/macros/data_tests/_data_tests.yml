@@ -57,3 +57,14 @@ macros:
       - {name: model, type: relation, description: The state table.}
       - {name: events, type: "optional[relation]", description: "The input. If that is empty, the model may be empty too."}
       - {name: may_be_in_1970, type: "list[string]", description: The timestamp columns that really have times in early 1970.}
+  - name: test_no_load_skipped
+    description: "Data test: an incremental state table with loaded_at has read every row of its input below its cursor."
+    arguments:
+      - {name: model, type: relation, description: The state table.}
+      - {name: input, type: relation, description: Its input.}
+      - {name: loaded_at, type: string, description: The model's argument of this name.}
+      - {name: key, type: any, description: "The model's argument of this name, for plain rows."}
+      - {name: order_by, type: any, description: "The model's argument of this name, for plain rows."}
+      - {name: columns, type: any, description: "The key columns with their SQL, if the model computes them."}
+      - {name: truncated_when, type: "optional[string]", description: The model's argument of this name.}
+      - {name: debezium, type: any, description: "The arguments of the model's debezium(), without the relation."}

@@ -10,3 +10,4 @@ macros:
       - {name: connector, type: any, description: "The connector's settings for decimals, times and bytes, without credentials."}
       - {name: order_by, type: any, description: Input columns that order events without a known log position.}
       - {name: truncate_scope, type: "optional[string]", description: "own_table for partitions, or all_tables for a renamed table."}
+      - {name: follow_all_loads, type: bool, description: Whether the cursor also passes the loads that have only other tables' events.}

@@ -1,4 +1,6 @@
-{% macro debezium(relation, value='value', table=none, key=none, columns=none, connector=none, order_by=none, truncate_scope=none) -%}
+{% macro debezium(
+    relation, value='value', table=none, key=none, columns=none, connector=none, order_by=none, truncate_scope=none, follow_all_loads=false
+) -%}
     {#-
         The checked description of one table's `events`, for latest_state and state_history. It has the arguments, and these entries:
           debezium_events  the input
@@ -14,6 +16,7 @@
     {%- do resequencer.check_argument(
         truncate_scope in [none, 'own_table', 'all_tables'], 'truncate_scope', truncate_scope, "'own_table' or 'all_tables'"
     ) -%}
+    {%- do resequencer.check_argument(follow_all_loads is boolean, 'follow_all_loads', follow_all_loads, 'true or false') -%}
 
     {%- set settings, typed = resequencer.connector_settings(connector, columns), [] -%}
     {%- for name in columns -%}{%- do typed.append(resequencer.debezium_column(name, columns[name], settings)) -%}{%- endfor -%}
@@ -28,5 +31,6 @@
         'settings': settings,
         'order_by': resequencer.list_argument('order_by', order_by),
         'truncate_scope': truncate_scope,
+        'follow_all_loads': follow_all_loads,
     }) -%}
 {%- endmacro %}

@@ -12,7 +12,7 @@
         {%- do resequencer.check_argument(source in events.types, 'columns', arguments.columns, 'limited to the columns of debezium()') -%}
         {%- if source in events.large -%}
             {%- do flag_numbers.update({name: events.large.index(source)}) -%}
-            {%- do unchanged_when.update({name: '_unchanged[' ~ flag_numbers[name] ~ ']'}) -%}
+            {%- do unchanged_when.update({name: '_dbz_unchanged[' ~ flag_numbers[name] ~ ']'}) -%}
         {%- endif -%}
     {%- endfor -%}
 
@@ -23,22 +23,26 @@
         'relation': events.debezium_events,
         'arguments': dict(
             arguments, key=events.key, columns=columns, unchanged_when=dict(unchanged_when, **arguments.unchanged_when),
-            order_by=events.order_by or ['_log'], changed_at=arguments.changed_at or '_changed_at',
-            deleted_when="_op = 'd' or " ~ (arguments.deleted_when or 'false'), truncated_when="_op = 't'"
+            order_by=events.order_by or ['_dbz_log'], changed_at=arguments.changed_at or '_dbz_changed_at',
+            deleted_when="_dbz_op = 'd' or " ~ (arguments.deleted_when or 'false'), truncated_when="_dbz_op = 't'"
         ),
         'hashed': resequencer.hashed_texts_of_debezium(events, arguments, flag_numbers),
         'check_input': resequencer.check_debezium_input,
+        'input_types': resequencer._types_of_events,
         'unread_rows': resequencer._unread_events,
+        'follows_all_loads': events.follow_all_loads,
 
-        'sort_key': resequencer.stored_event_order('_position', '_operation_rank', '_row', '_detail'),
-        'origin': resequencer.stored_origin('_emitted_us', '_log', 'array(_table)'),
-        'loaded_at': arguments.loaded_at and '_load_value',
-        'checksum': '_event_hash',
+        'sort_key': resequencer.stored_event_order('_dbz_position', '_dbz_operation_rank', '_dbz_row', '_dbz_detail'),
+        'origin': resequencer.stored_origin('_dbz_emitted_us', '_dbz_log', 'array(_dbz_table)'),
+        'loaded_at': arguments.loaded_at and '_dbz_load_value',
+        'checksum': '_dbz_event_hash',
         'diagnostics': resequencer.debezium_diagnostics(events),
-        'scope': '_table',
-        'truncate_sort_key': resequencer.order_of_truncate('_log'),
+        'scope': '_dbz_table',
+        'truncate_sort_key': resequencer.order_of_truncate('_dbz_log'),
         'sort_key_of_0_5': resequencer.debezium_sort_key_of_0_5(),
 
+        'order_values': resequencer.fields_of_parts(events.order_by, 'sort_key.position'),
+        'commit_order': resequencer.commit_order_of_event,
         'origin_of_copies': resequencer.origin_of_event_copies(),
         'in_final_order': resequencer.with_placed_snapshots,
         'is_final_delete': resequencer.is_delete_event(),
@@ -50,13 +54,25 @@
     }) -%}
 {%- endmacro %}
 
+{% macro _types_of_events(feed, expressions) -%}
+    {%- set types = resequencer.types_of_expressions(feed.relation, feed.events.order_by) -%}
+    {%- do types.update({'_dbz_changed_at': 'timestamp'}) -%}
+    {%- for column in feed.events.columns -%}
+        {%- do types.update({column.name: column.spark_type, resequencer.quoted_name(column.name): column.spark_type}) -%}
+    {%- endfor -%}
+    {%- do return(types) -%}
+{%- endmacro %}
+
 {% macro _unread_events(feed, previous_run) -%}
     {#- The table's unread events, with the declared columns. -#}
     {%- set events = feed.events -%}
     {%- set unread = feed.relation ~ ' where ' ~ previous_run.unread_filter -%}
     {%- set envelopes = resequencer.lateral_subquery(resequencer.debezium_envelopes(unread, events, feed.arguments.loaded_at)) -%}
     {%- set needed = resequencer._needed_events(envelopes, events, feed.needs_all_events or previous_run.upgrade.has_only_old_rows) -%}
-    {{ resequencer.lateral_subquery(resequencer.decoded_events('(' ~ needed ~ ')', events)) }}
+    {{ resequencer.lateral_subquery(resequencer.decoded_events('(' ~ needed ~ ')', events, [
+        'event_hash', 'load_value', 'op', 'fields', 'table', 'log', 'position', 'row', 'detail', 'operation_rank', 'emitted_us',
+        'changed_at', 'unchanged', 'names', 'sent',
+    ])) }}
 {%- endmacro %}
 
 {% macro _needed_events(envelopes, events, needs_all) -%}

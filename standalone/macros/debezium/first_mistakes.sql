@@ -56,33 +56,36 @@
 {% macro _sample_of_events(events) -%}
     {%- set envelopes = resequencer.lateral_subquery(resequencer.debezium_envelopes(events.debezium_events, events) ~ ' limit 2000') -%}
     {%- set snapshot_key -%}
-        {% if not events.order_by %}_log, {% endif %}_table, {{ resequencer.struct_of(resequencer.named_columns(events.key)) }}
+        {% if not events.order_by %}_dbz_log, {% endif %}_dbz_table, {{ resequencer.struct_of(resequencer.named_columns(events.key)) }}
     {%- endset -%}
     {%- set of_columns = [] -%}
     {%- for column in events.columns -%}{%- do of_columns.append(resequencer._sample_of_column(column)) -%}{%- endfor -%}
     {%- set query -%}
         select to_json(struct(
             count(*) as event_count,
-            coalesce(min(_fault){% for name in events.key %}, min(if(
-                {{ resequencer.quoted_name(name) }} is null and _op <> 't',
-                {{ resequencer.sql_text(resequencer.unreadable_key_error(name)) }} || left(to_json(_fields), 1000), null
+            coalesce(min(_dbz_fault){% for name in events.key %}, min(if(
+                {{ resequencer.quoted_name(name) }} is null and _dbz_op <> 't',
+                {{ resequencer.sql_text(resequencer.unreadable_key_error(name)) }} || left(to_json(_dbz_fields), 1000), null
             )){% endfor %}) as fault,
-            max(_table <> '') as names_table,
-            max(contains(_table, '.')) as names_schema,
-            min(_op = 'r') as is_snapshot,
-            max(_lacks_deletes) and not max(_op = 'd') as lacks_deletes,
-            size(collect_set(if(_op = 'r' and _log is not null, xxhash64({{ snapshot_key }}, string(_fields)), null)))
-            > size(collect_set(if(_op = 'r' and _log is not null, xxhash64({{ snapshot_key }}), null))) as shares_key,
-            array_distinct(flatten(collect_set(map_keys(_fields)))) as fields,
+            max(_dbz_table <> '') as names_table,
+            max(contains(_dbz_table, '.')) as names_schema,
+            min(_dbz_op = 'r') as is_snapshot,
+            max(_dbz_lacks_deletes) and not max(_dbz_op = 'd') as lacks_deletes,
+            size(collect_set(if(_dbz_op = 'r' and _dbz_log is not null,
+                xxhash64({{ snapshot_key }}, string(_dbz_fields)), null)))
+            > size(collect_set(if(_dbz_op = 'r' and _dbz_log is not null, xxhash64({{ snapshot_key }}), null))) as shares_key,
+            array_distinct(flatten(collect_set(map_keys(_dbz_fields)))) as fields,
             array({{ of_columns | join(', ') }}) as columns
         ))
-        from ({{ resequencer.decoded_events(envelopes, events, stops=false) }})
+        from ({{ resequencer.decoded_events(
+            envelopes, events, ['fault', 'op', 'fields', 'table', 'log', 'lacks_deletes', 'sent'], stops=false
+        ) }})
     {%- endset -%}
     {%- do return(fromjson(run_query(query).rows[0][0])) -%}
 {%- endmacro %}
 
 {% macro _sample_of_column(column) -%}
-    {%- set value, text = resequencer.quoted_name(column.name), '_sent[' ~ resequencer.sql_text(column.name) ~ ']' -%}
+    {%- set value, text = resequencer.quoted_name(column.name), '_dbz_sent[' ~ resequencer.sql_text(column.name) ~ ']' -%}
     struct(
         2 * count({{ value }}) < count({{ text }}) as is_unreadable,
         to_json(array(min(if({{ value }} is null, left(rtrim({{ text }}), 40), null)))) as example,

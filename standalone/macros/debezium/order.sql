@@ -46,6 +46,11 @@
     {{ resequencer.stored_final_order(log, 1, 'bigint(null)', 'bigint(null)', 1) }}
 {%- endmacro %}
 
+{% macro commit_order_of_event(sort_key, origin) -%}
+    {#- A snapshot's position does not say whether it is newer than a change. -#}
+    if({{ sort_key }}.step > 0, {{ origin }}.sent.log, null)
+{%- endmacro %}
+
 {% macro origin_of_event_copies() -%}
     {#- A snapshot has each row of a partitioned table twice: under the parent's name and under the partition's. -#}
     {{ resequencer.stored_origin(

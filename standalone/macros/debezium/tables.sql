@@ -16,13 +16,31 @@
 {%- endmacro %}
 
 {% macro with_checked_tables(truncates, feed) -%}
-    {#- Stops if one name matches two schemas, unless the schema has a wildcard. The scopes name all tables that any run has read. -#}
-    {%- set events = feed.events -%}
-    select * from ({{ truncates }})
-    where forall(truncates.scope, one -> forall(truncates.scope, other -> if(
-        one > other and {% if events.tables -%}
+    {#-
+        Stops if one name matches two schemas, unless the schema has a wildcard. The scopes name the tables that any run has read.
+        One table of each schema is enough for that, so the entries of further partitions are dropped.
+    -#}
+    {%- set tables, checked = feed.events.tables, [] -%}
+    {%- for table in tables if not modules.re.search('[*].*[.]', table) -%}{%- do checked.append(table) -%}{%- endfor -%}
+    {%- set group_of_name -%}
+        {%- if tables -%}
+            concat(''{% for table in checked %}, if(
+                {{ resequencer.matches_table('name', [table]) }}, '{{ loop.index }}:' || regexp_replace(name, '[^.]*$', ''), ''
+            ){% endfor %})
+        {%- else -%}
+            name
+        {%- endif -%}
+    {%- endset -%}
+    select
+        filter(truncates, (one, at) -> one.sort_key is not null or array_position(groups, groups[at]) = at + 1) as truncates,
+        lowest_bucket
+    from ({{ truncates }})
+    lateral view explode(array(transform(truncates.scope, name -> {{ group_of_name }}))) grouped as groups
+    lateral view explode(array(filter(truncates.scope, (name, at) -> array_position(groups, groups[at]) = at + 1))) examples as names
+    where forall(names, one -> forall(names, other -> if(
+        one > other and {% if tables -%}
         contains(one, '.') and contains(other, '.') and regexp_replace(one, '[^.]*$', '') <> regexp_replace(other, '[^.]*$', '') and (false
-            {%- for table in events.tables if not modules.re.search('[*].*[.]', table) %}
+            {%- for table in checked %}
             or {{ resequencer.matches_table('one', [table]) }} and {{ resequencer.matches_table('other', [table]) }}
             {%- endfor %}
         )

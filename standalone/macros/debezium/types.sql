@@ -1,6 +1,6 @@
 {% macro debezium_column(name, type, settings) -%}
     {#-
-        A declared column. `kind` and `result` are its kind and its type in Spark, or those of an array's items.
+        A declared column. `kind` and `result` are its kind and its type, or those of an array's items. `spark_type` is the whole type.
         `encoding` is SQL for how an event without a schema has sent it: the name of a Kafka Connect type, and a decimal's scale.
     -#}
     {%- set parts = modules.re.split(' as (?=decimal *[(][0-9, ]+[)]$)', type | string | trim | lower) -%}
@@ -17,9 +17,11 @@
         {%- set scale = (sizes + [0])[1] -%}
         {%- set result = 'decimal(' ~ [sizes[0], 38] | min ~ ',' ~ scale ~ ')' -%}
     {%- endif -%}
+    {%- set item_type = {'time': 'string', 'bits': 'binary'}.get(kind, result) -%}
 
     {%- do return({
         'name': name, 'kind': kind, 'is_array': is_array, 'scale': scale, 'can_be_large': is_array or kind in ['string', 'binary'],
+        'spark_type': 'array<' ~ item_type ~ '>' if is_array else item_type,
         'result': result, 'encoding': resequencer._encoding_by_database(declared, settings),
     }) -%}
 {%- endmacro %}

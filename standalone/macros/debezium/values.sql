@@ -1,6 +1,7 @@
-{% macro decoded_events(envelopes, events, stops=true) -%}
+{% macro decoded_events(envelopes, events, facts, stops=true) -%}
     {#-
-        Adds the declared columns to the envelopes. A bad value is null, and a bad key `stops` the query.
+        The declared columns of the envelopes. A bad value is null, and a bad key `stops` the query.
+        `facts` names the envelope's columns to pass on. `_op` becomes `_dbz_op`, because a table may have a column `_op`.
         A view's text has a limited length. So each decoder is written once, and fills an array for all its columns.
     -#}
     {%- set groups, values = {}, {} -%}
@@ -20,7 +21,9 @@
         {%- do values.update({column.name: value}) -%}
     {%- endfor -%}
     {%- set field = 'name string, parameters struct<scale string>' -%}
-    select {% for name in values %}{{ values[name] }} as {{ resequencer.quoted_name(name) }}, {% endfor %}*
+    select
+        {% for name in values %}{{ values[name] }} as {{ resequencer.quoted_name(name) }}, {% endfor %}
+        {% for name in facts[:-1] %}_{{ name }} as _dbz_{{ name }}, {% endfor %}_{{ facts[-1] }} as _dbz_{{ facts[-1] }}
     from (
         select *
             {%- for group, columns in groups.items() %},
@@ -63,10 +66,10 @@
     {%- set read_error -%}
         nullif(concat_ws('; ', transform(
             array({{ unread_types | join(', ') }}),
-            (_type, _at) -> _names[_at] || ' cannot be read as ' || _type || ': ' || left(rtrim(_sent[_names[_at]]), 200)
+            (_type, _at) -> _dbz_names[_at] || ' cannot be read as ' || _type || ': ' || left(rtrim(_dbz_sent[_dbz_names[_at]]), 200)
         )), '')
     {%- endset -%}
-    {%- do return({'absent_columns': 'array_except(_names, map_keys(_fields))', 'read_error': read_error}) -%}
+    {%- do return({'absent_columns': 'array_except(_dbz_names, map_keys(_dbz_fields))', 'read_error': read_error}) -%}
 {%- endmacro %}
 
 {% macro placeholder_flags(events) -%}

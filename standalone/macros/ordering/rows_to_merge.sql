@@ -5,7 +5,7 @@
         {%- do added.append(prefix ~ name) -%}
     {%- endfor -%}
     {%- set names = resequencer.types_of_columns(relation) | list if resequencer.can_be_queried(relation) else none -%}
-    {%- do resequencer.check_merge_config([row_key], names and names + added) -%}
+    {%- do resequencer.check_merge_config([row_key], added, names) -%}
 
     {%- if not is_incremental() -%}
         {%- do return(relation) -%}
@@ -50,6 +50,8 @@
     )
     group by _sequence, first_key
     having case
+        when count_if(stored_copy > 0) > max(stored_copy)
+            then raise_error({{ resequencer.sql_text(resequencer.stored_twice_error()) }} || first_key)
         when count_if(stored_copy = 0) < greatest(max(stored_copy), count_if(stored_copy > 0))
             then raise_error({{ resequencer.sql_text(lost) }} || first_key)
         -- Release 0.5.0 has judged the spellings of a collated sequence apart, and no checksum shows that.

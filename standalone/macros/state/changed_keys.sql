@@ -5,6 +5,7 @@
     -#}
     {%- set slot_count = [[previous_run.row_count * 16, 4096] | max, resequencer.bucket_count()] | min -%}
     {%- set changes_all = previous_run.upgrade.has_only_old_rows and not spec.is_history -%}
+    {%- set rewrites_unchanged = spec.truncated_when or changes_all or previous_run.cursor.has_passed_loads -%}
     with _input_and_stored as (
 
         -- A stored row has the negative checksum of the changes that the last run read. So the sum of an unchanged key is 0.
@@ -40,7 +41,12 @@
 
         select
             bucket % {{ slot_count }} as slot,
-            {{ changes_all | lower }} or not min(is_stored) and sum(if(is_truncate, 0, checksum)) <> 0 as has_changed,
+            {%- if previous_run.cursor.load is not none or changes_all %}
+            true as has_changed,
+            {%- else %}
+            not min(is_stored) and sum(if(is_truncate, 0, checksum)) <> 0 as has_changed,
+            {%- endif %}
+            {{ changes_all | lower }} as is_forced,
             max(is_new_truncate) as has_new_truncate
         from _input_and_stored
         {%- if previous_run.cursor.load is not none %}
@@ -48,19 +54,25 @@
         where not is_stored
         {%- endif %}
         group by 1
+        {%- if previous_run.cursor.has_passed_loads %}
+        union all
+        -- One stored key is written again, so that the model keeps the cursor even if no key has changed.
+        select {{ (previous_run.lowest_bucket or 0) % slot_count }} as slot,
+            true as has_changed, true as is_forced, false as has_new_truncate
+        {%- endif %}
 
     ),
 
     _changed_slots as (
 
-        {% if spec.truncated_when -%}
-        select changed_slot, {{ changes_all | lower }} or max(has_new_truncate) as changes_all
+        {% if rewrites_unchanged -%}
+        select changed_slot, max(is_forced or has_new_truncate) as changes_all
         from _slots
         lateral view explode(if(has_new_truncate, sequence(0L, {{ slot_count - 1 }}), array(slot))) every as changed_slot
         where has_changed or has_new_truncate
         group by changed_slot
         {%- else -%}
-        select slot as changed_slot, {{ changes_all | lower }} as changes_all from _slots where has_changed
+        select slot as changed_slot from _slots where has_changed
         {%- endif %}
 
     ),
@@ -69,11 +81,15 @@
 
         select /*+ broadcast(_changed_slots) */
             *,
-            not min(is_stored) over whole and sum(checksum) over whole <> 0 as has_changed,
+            case
+                when count(stored.version_number) over whole > max(stored.version_number) over whole
+                    then raise_error({{ resequencer.sql_text(resequencer.stored_twice_error()) }} || to_json(row_key))
+                else not min(is_stored) over whole and sum(checksum) over whole <> 0
+            end as has_changed,
             {{ resequencer.key_summary('change.load', 'change.load_type', 'if(is_stored, 0, checksum)', 'stored.version_number') }}
                 as key_summary
         from _input_and_stored
-        {%- if spec.truncated_when or changes_all %}
+        {%- if rewrites_unchanged %}
         inner join _changed_slots on bucket % {{ slot_count }} = changed_slot
         {%- else %}
         -- Spark applies a semi join while it reads the input and the model.
@@ -85,7 +101,7 @@
     )
 
     select * from {{ resequencer.without_replaced_rows_of_0_5('_compared_keys', spec, previous_run) }}
-    where has_changed {% if spec.truncated_when or changes_all %}or changes_all{% endif %}
+    where has_changed {% if rewrites_unchanged %}or changes_all{% endif %}
 {%- endmacro %}
 
 {% macro key_summary(load, load_type, checksum, stored_version_number) -%}

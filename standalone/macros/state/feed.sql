@@ -11,7 +11,9 @@
           relation, arguments   the input, and the call's arguments as they apply to the unread rows
           hashed                the texts of the stored hashes (stored_format.sql)
           check_input           a macro that stops at mistakes in the input, or warns of them
+          input_types           a macro that gives the types of SQL over an unread row, as far as they can be looked up
           unread_rows           a macro that gives the rest of a `from` clause, with the rows that a run reads
+          follows_all_loads     whether the cursor passes the loads that have no row for this model
 
         SQL over an unread row:
           sort_key              its order values. All copies of a change have the same ones
@@ -24,6 +26,8 @@
           sort_key_of_0_5       see upgrade.sql
 
         SQL over versions:
+          order_values          each part of order_by, as {SQL over the input: the field of the sort key}
+          commit_order          a macro that gives a value by which a skipped change is known to be newer, for no_load_skipped
           origin_of_copies      one origin for all copies in the window `copies`
           in_final_order        a macro that gives each version the sort key that its key's other versions call for
           is_final_delete       whether a delete ends the kept values. A delete that can be undone does not
@@ -39,7 +43,9 @@
         'arguments': arguments,
         'hashed': resequencer.hashed_texts(arguments),
         'check_input': resequencer.check_plain_input,
+        'input_types': resequencer._types_of_plain_rows,
         'unread_rows': resequencer._unread_plain_rows,
+        'follows_all_loads': false,
 
         'sort_key': sort_key,
         'origin': 'boolean(null)',
@@ -50,21 +56,27 @@
         'truncate_sort_key': sort_key,
         'sort_key_of_0_5': sort_key,
 
+        'order_values': resequencer.fields_of_parts(arguments.order_by, 'sort_key'),
+        'commit_order': resequencer._as_it_is,
         'origin_of_copies': 'origin',
-        'in_final_order': resequencer._unchanged_query,
+        'in_final_order': resequencer._as_it_is,
         'is_final_delete': 'true',
         'is_in_truncate': 'true',
-        'with_checked_scopes': resequencer._unchanged_query,
+        'with_checked_scopes': resequencer._as_it_is,
         'is_needed': 'false',
         'can_move': none,
         'has_unreliable_times': false,
     }) -%}
 {%- endmacro %}
 
+{% macro _types_of_plain_rows(feed, expressions) -%}
+    {%- do return(resequencer.types_of_expressions(feed.relation, expressions)) -%}
+{%- endmacro %}
+
 {% macro _unread_plain_rows(feed, previous_run) -%}
     {{ feed.relation }} where {{ previous_run.unread_filter }}
 {%- endmacro %}
 
-{% macro _unchanged_query(query, feed) -%}
-    {{ query }}
+{% macro _as_it_is(sql, other) -%}
+    {{ sql }}
 {%- endmacro %}

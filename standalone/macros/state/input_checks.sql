@@ -1,11 +1,30 @@
 {% macro check_plain_input(spec, feed, previous_run) -%}
-    {#- Checks the input of a new model, or the new loads of a stored one. A check of a later run must not grow with the input. -#}
+    {#- Checks the input of a new model, or the new loads of a stored one. Only a search for nulls is cheap in a whole input. -#}
     {%- set key = resequencer.key_columns(spec) if resequencer.is_incremental_model() else {} -%}
     {%- set expressions = key.values() | list + spec.order_by + [spec.truncated_when, spec.loaded_at] -%}
     {%- if (not previous_run.exists or previous_run.cursor.load is not none) and resequencer.can_be_queried(feed.relation, expressions) -%}
         {%- set rows = feed.unread_rows(feed, previous_run) ~ ' and (' ~ (spec.truncated_when or 'false') ~ ') is not true' -%}
         {%- do resequencer.check_changes(rows, key, spec.order_by) -%}
     {%- endif -%}
+    {%- if spec.deleted_when and resequencer.can_be_queried(feed.relation, expressions + [spec.deleted_when]) -%}
+        {%- do resequencer._warn_of_unordered_deletes(spec, feed.unread_rows(feed, previous_run)) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _warn_of_unordered_deletes(spec, rows) -%}
+    {%- set is_null = {} -%}
+    {%- for part in spec.order_by -%}{%- do is_null.update({part: 'isnull(' ~ part ~ ')'}) -%}{%- endfor -%}
+    {%- set query -%}
+        select {{ resequencer.names_where(is_null) }}[0]
+        from {{ rows }} and ({{ spec.deleted_when }}) and ({{ is_null.values() | join(' or ') }})
+        limit 1
+    {%- endset -%}
+    {%- for row in run_query(query).rows -%}
+        {%- do resequencer.warn_of_input(
+            'A delete has no value in ' ~ row[0] ~ ', so it counts as older than the changes that have one, and its key may stay live.'
+            ~ ' Fix: fill that value in the input, such as with the time of the load.'
+        ) -%}
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro check_changes(rows, key, order_by) -%}

@@ -5,6 +5,7 @@
           kept      the fields of the payload that the row's own version left as they were
           supplies  the fields of the payload for which this earlier version is the newest source
           payload   all values, if a late change can make them visible
+          differs   within a tracked period: the values that differ from those of the next version. `nulls` names the null ones
     -#}
     {%- set kept, supplies = {}, {} -%}
     {%- for name in spec.columns if name not in spec.key and resequencer.keeps_earlier_value(name, spec) -%}
@@ -24,7 +25,7 @@
     {%- if spec.is_history -%}
         {{ resequencer._with_own_versions(spec, kept) }}
     {%- else -%}
-        {{ resequencer._with_newest_versions(feed, kept, resequencer.names_where(supplies)) }}
+        {{ resequencer._with_newest_versions(spec, feed, kept, supplies) }}
     {%- endif -%}
 {%- endmacro %}
 
@@ -33,13 +34,33 @@
     select
         *,
         {%- if spec.track %}
-        transform(inner_versions, one -> {{ resequencer._version_json('one.extra', {'payload': 'one.payload'}) }}) ||
+        zip_with(
+            inner_versions, slice(inner_versions || array(struct(extra, payload)), 2, size(inner_versions)),
+            (one, next) -> {{ resequencer._inner_version_json(spec) }}
+        ) ||
         {%- endif %}
         if(is_sent, array({{ resequencer._version_json('extra', {'kept': kept}) }}), array()) as memory
     from _states
 {%- endmacro %}
 
-{% macro _with_newest_versions(feed, kept, supplies) -%}
+{% macro _inner_version_json(spec) -%}
+    {#- An inner version leaves out what it shares with the next one. So a value is stored once, and an update of the row reaches it. -#}
+    {%- set differs, is_null = {}, {} -%}
+    {%- for name in spec.payload -%}
+        {%- set own, next = 'one.payload.' ~ resequencer.quoted_name(name), 'next.payload.' ~ resequencer.quoted_name(name) -%}
+        {%- set is_equal = resequencer.exact_json('array(' ~ own ~ ')') ~ ' = ' ~ resequencer.exact_json('array(' ~ next ~ ')') -%}
+        {%- do differs.update({name: 'if(' ~ is_equal ~ ', null, ' ~ own ~ ')'}) -%}
+        {%- do is_null.update({name: own ~ ' is null and ' ~ next ~ ' is not null'}) -%}
+    {%- endfor -%}
+    {{ resequencer._version_json('one.extra', {
+        'schema_hash': 'nullif(one.extra.schema_hash, next.extra.schema_hash)',
+        'payload_hash': 'nullif(one.extra.payload_hash, next.extra.payload_hash)',
+        'differs': resequencer.struct_of(differs),
+        'nulls': 'nullif(' ~ resequencer.names_where(is_null) ~ ', array())',
+    }) }}
+{%- endmacro %}
+
+{% macro _with_newest_versions(spec, feed, kept, supplies) -%}
     {#-
         A row of latest_state remembers the newest version, those that tie with it, and the source of each kept value.
         The delete that a truncate has caused stands for the version that it ended.
@@ -48,17 +69,29 @@
     {%- if feed.can_move -%}
         {%- do contents.update({'payload': 'if(can_move, payload, null)', 'diagnostics': 'if(can_move, extra.diagnostics, null)'}) -%}
     {%- endif -%}
-    select *, collect_list({{ resequencer._version_json('extra', contents) }}) over (partition by bucket, row_key) as memory
-    from (
+    with _flagged_states as (
+
         select
             *,
-            {{ supplies }} as supplies,
+            {{ resequencer.names_where(supplies) }} as supplies,
             sort_key <=> max(sort_key) over whole or {{ feed.is_needed }} as is_needed,
             not is_current and ({{ feed.can_move or 'false' }}) is true as can_move
         from _states
         window whole as (partition by bucket, row_key)
+
     )
+
+    select *, collect_list({{ resequencer._version_json('extra', contents) }}) over (partition by bucket, row_key) as memory
+    {%- if supplies and not spec.loaded_at %}
+    -- Every run reads the ties of a source again. They would look like corrections if they were forgotten.
+    from (
+        select *, collect_list(if(size(supplies) > 0, sort_key, null)) over (partition by bucket, row_key) as sources from _flagged_states
+    )
+    where is_needed or can_move or size(supplies) > 0 or is_tied and array_contains(sources, sort_key)
+    {%- else %}
+    from _flagged_states
     where is_needed or can_move or size(supplies) > 0
+    {%- endif %}
 {%- endmacro %}
 
 {% macro _version_json(extra, contents) -%}
@@ -76,7 +109,12 @@
           _last_run    the facts about the whole model that previous_state_run reads
           _last_load   the newest load that the run had read for this key, or else its cursor
     -#}
-    {%- set last_run = {'input_config_hash': resequencer.input_config_hash(spec, feed)} -%}
+    {%- set order_types = [] -%}
+    {%- for field in feed.order_values.values() -%}{%- do order_types.append('typeof(extra.' ~ field ~ ')') -%}{%- endfor -%}
+    {%- set last_run = {
+        'input_config_hash': resequencer.input_config_hash(spec, feed),
+        'order_types': 'cast(array(' ~ order_types | join(', ') ~ ') as array<string>)',
+    } -%}
     {%- if spec.truncated_when -%}
         {%- do last_run.update({'truncates': 'if(is_current, ' ~ resequencer.truncates_as_json('truncates') ~ ', null)'}) -%}
     {%- endif -%}
@@ -84,6 +122,8 @@
         {%- do last_run.update({
             'load_type': 'coalesce(extra.key_summary.load_type, ' ~ resequencer.sql_text(previous_run.cursor.type) ~ ')',
             'ignores_load': previous_run.ignores_load | lower,
+            'first_load': previous_run.cursor.first_load | tojson,
+            'first_load_rows': previous_run.cursor.first_load_rows | tojson,
         }) -%}
     {%- endif -%}
     {{ resequencer.empty_columns_of_0_5(previous_run) }}
@@ -94,7 +134,7 @@
     {{ resequencer.definition_hashes(feed) | last }} as _definition,
     '[' || array_join(memory, ',') || ']' as _remembered,
     to_json({{ resequencer.with_stored_keys(resequencer.last_run_keys(), last_run) }}) as _last_run,
-    greatest(extra.key_summary.load, {{ previous_run.cursor.load | tojson }}) as _last_load
+    greatest(extra.key_summary.load, {{ previous_run.cursor.reached | tojson }}) as _last_load
 {%- endmacro %}
 
 {% macro _stop_before_damage(spec) -%}

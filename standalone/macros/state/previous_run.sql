@@ -5,7 +5,9 @@
           exists           whether there is a stored table to continue
           types            its columns as {name: type}
           row_count        its number of rows
+          lowest_bucket    the lowest bucket of its keys, if the run needs that
           truncates        its truncates, as JSON arrays
+          order_types      the types of its order values
           cursor           see load_cursor
           unread_filter    the condition for the input rows that this run reads
           ignores_load     whether rows that differ only in the column loaded_at are equal
@@ -14,14 +16,16 @@
     -#}
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table('_definition') if exists else {} -%}
-    {%- set runs = resequencer._stored_runs(types) -%}
+    {%- set runs = resequencer._stored_runs(spec, feed, types) -%}
     {%- if runs | map(attribute='definition') | reject('none') | reject('in', resequencer.definition_hashes(feed)) | list -%}
         {%- do exceptions.raise_compiler_error(resequencer.changed_arguments_error()) -%}
     {%- endif -%}
 
     {#- A run with other arguments has read other values, so its cursor does not count. -#}
     {%- set equal_runs = runs | selectattr('input_config_hash', 'eq', resequencer.input_config_hash(spec, feed)) | list -%}
-    {%- set cursor = resequencer.load_cursor(feed.relation, spec.loaded_at, spec.lookback, equal_runs) -%}
+    {#- Release 0.6.0 could store a load time of the future, so its cursor counts only until there is a newer one. -#}
+    {%- set trusted_runs = equal_runs | rejectattr('order_types', 'none') | list or equal_runs -%}
+    {%- set cursor = resequencer.load_cursor(feed.relation, spec.loaded_at, spec.lookback, trusted_runs, feed.follows_all_loads) -%}
     {#- The tied versions of a history may differ only in their load time, and a merge cannot make them one. -#}
     {%- set has_such_ties = spec.is_history and runs | selectattr('has_ties') | rejectattr('ignores_load') | list -%}
     {%- set ignores_load = spec.loaded_at is not none and not has_such_ties -%}
@@ -31,7 +35,9 @@
         'exists': exists,
         'types': types,
         'row_count': runs | sum(attribute='row_count'),
+        'lowest_bucket': (runs | map(attribute='lowest_bucket') | reject('none') | sort + [none]) | first,
         'truncates': runs | map(attribute='truncates') | select | unique(case_sensitive=true) | list,
+        'order_types': resequencer._stored_order_types(runs, feed, types),
         'cursor': cursor,
         'unread_filter': 'false' if exists and resequencer.is_partial_run() else cursor.unread_filter,
         'ignores_load': ignores_load,
@@ -53,7 +59,7 @@
     ) -%}
 {%- endmacro %}
 
-{% macro _stored_runs(types) -%}
+{% macro _stored_runs(spec, feed, types) -%}
     {#- One entry per value of `_last_run`. It has the last_run_keys, and facts about the rows with that value. -#}
     {%- if not types -%}{%- do return([]) -%}{%- endif -%}
     {%- set query -%}
@@ -62,6 +68,11 @@
             int({{ resequencer.stored_column('_definition', types) }}) as definition,
             bigint(max({{ resequencer.stored_column('_last_load', types) }})) as load,
             boolean(max({{ resequencer.stored_column('is_tied', types) }})) as has_ties,
+            {%- if spec.truncated_when or feed.follows_all_loads %}
+            min({{ resequencer.bucket_of(resequencer.struct_of(resequencer.named_columns(spec.key))) }}) as lowest_bucket,
+            {%- else %}
+            null as lowest_bucket,
+            {%- endif %}
             count(*) as row_count
         ), map('ignoreNullFields', 'false'))
         from {{ this }}
@@ -75,6 +86,16 @@
         {%- do runs.append(run) -%}
     {%- endfor -%}
     {%- do return(runs) -%}
+{%- endmacro %}
+
+{% macro _stored_order_types(runs, feed, types) -%}
+    {%- for run in runs if run.order_types is not none -%}{%- do return(run.order_types) -%}{%- endfor -%}
+    {%- if feed.order_values and '_remembered' in types and resequencer.is_building() -%}
+        {%- for row in run_query('select left(_remembered, 10000) from ' ~ this ~ " where _remembered <> '[]' limit 1").rows -%}
+            {%- do return(resequencer.order_types_in_json(row[0], feed.order_values)) -%}
+        {%- endfor -%}
+    {%- endif -%}
+    {%- do return([]) -%}
 {%- endmacro %}
 
 {% macro _columns_of_load(spec) -%}

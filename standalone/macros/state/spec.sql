@@ -71,7 +71,7 @@
     {%- set spec = resequencer.state_spec(arguments, resequencer.chosen_columns(feed.relation, arguments, added), added) -%}
 
     {%- set unique_key = given.key + added | select('eq', 'version_number') | list -%}
-    {%- do resequencer.check_merge_config(unique_key, spec.columns and added + spec.columns | list) -%}
+    {%- do resequencer.check_merge_config(unique_key, added, spec.columns | list) -%}
     {#- A late version can supply a missing value, and two periods then become one. -#}
     {%- for name in spec.track if resequencer.keeps_earlier_value(name, spec) or feed.can_move -%}
         {%- do resequencer.refuse_incremental_model('Tracking the column ' ~ name ~ ', whose earlier values can change,') -%}

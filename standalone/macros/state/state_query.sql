@@ -1,17 +1,19 @@
-{% macro state_query(spec, feed, previous_run) -%}
+{% macro state_query(spec, feed, previous_run, schema) -%}
     {#-
         latest_state or state_history of a relation, from the input to the result. Each stage has a file of its name.
           spec          the arguments and the columns (spec.sql)
           feed          how to read the input: plain rows or Debezium's events (feed.sql)
           previous_run  what an incremental model has stored (previous_run.sql)
+          schema        how the input's types compare with the stored ones (schema_checks.sql)
         A change is an input row. A version is a distinct change of a key. A state is the key's values as of one version.
+        lateral_subquery changes no rows. It keeps a deep stage within the limit of Spark's analyzer.
         The CTEs begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
     -#}
     select * from (
     with _changes as (
 
         -- One row per input row that this run reads. With loaded_at, a later run reads only from the newest stored load on.
-        {{ resequencer.unread_changes(spec, feed, previous_run) }}
+        {{ resequencer.unread_changes(spec, feed, previous_run, schema) }}
 
     ),
 
@@ -36,7 +38,7 @@
     _versions as (
 
         -- The changes, and the versions that the stored rows remember. A corrected change replaces its remembered version.
-        {{ resequencer.read_and_recalled_versions(spec, feed, previous_run) }}
+        select * from {{ resequencer.lateral_subquery(resequencer.read_and_recalled_versions(spec, feed, previous_run, schema)) }}
 
     ),
     {%- else -%}
@@ -58,10 +60,11 @@
     _states as (
 
         -- One row per version, with the key's values at that point and their period. A truncate adds a deleted version.
-        {{ resequencer.states_of_versions(
+        select * from {{ resequencer.lateral_subquery(resequencer.states_of_versions(
             '_distinct_versions', spec.truncated_when and '_truncates', spec,
-            is_ended=resequencer.is_ended_by_truncate(feed), has_unreliable_times=feed.has_unreliable_times
-        ) }}
+            is_ended=resequencer.is_ended_by_truncate(feed), has_unreliable_times=feed.has_unreliable_times,
+            passes_truncates=resequencer.stores_truncates()
+        )) }}
 
     )
 

@@ -31,9 +31,11 @@
     {#- Every check comes before the first write. state_query.sql has the query. -#}
     {%- set spec = resequencer.spec_of_feed(feed) -%}
     {%- set previous_run = resequencer.previous_state_run(spec, feed) -%}
+    {%- set schema = resequencer.check_state_schema(spec, feed, previous_run) -%}
     {%- do feed.check_input(spec, feed, previous_run) -%}
     {%- do resequencer.upgrade_from_0_5(spec, feed, previous_run) -%}
-    {{- resequencer.fitted_into_view(resequencer.state_query(spec, feed, previous_run)) -}}
+    {%- set query = resequencer.state_query(spec, feed, previous_run, schema) -%}
+    {{- resequencer.fitted_into_view(query, [feed.relation | string, feed.hashed, spec.columns, spec.loaded_at] | join(' ')) -}}
 {%- endmacro %}
 
 {% macro _state_of_ruleset(relation, ruleset, arguments) -%}

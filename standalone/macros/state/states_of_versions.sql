@@ -1,4 +1,6 @@
-{% macro states_of_versions(versions, truncates, spec, order='sort_key', is_ended='one.sort_key > sort_key', has_unreliable_times=false) -%}
+{% macro states_of_versions(
+    versions, truncates, spec, order='sort_key', is_ended='one.sort_key > sort_key', has_unreliable_times=false, passes_truncates='false'
+) -%}
     {#-
         The state of each key as of each version, with its period. A ruleset's state tables use this, too.
         `versions` names a CTE of distinct versions with these columns:
@@ -10,6 +12,7 @@
           extra                a struct that only the caller reads
         `truncates` is none, or names a CTE of one row. Its array `truncates` has the sort_key and valid_from of each truncate.
         `is_ended` is SQL for whether the truncate `one` ends a version.
+        `passes_truncates` is SQL for whether a key's newest state gets that array.
     -#}
     {%- set in_order -%}
         window in_order as (partition by bucket, row_key order by {{ order }}, {% if truncates %}is_sent, {% endif %}tie)
@@ -39,12 +42,17 @@
             if(ended_by is null, payload, null) as payload,
             ended_by is not null or is_deleted as is_deleted,
             ended_by is not null or clears as clears,
-            if(next_sort_key is null, truncates, null) as truncates
-        from _compared_versions
-        cross join {{ truncates }}
-        lateral view explode(array_distinct(array(
-            null, array_min(filter(truncates, one -> if(is_deleted or one.sort_key > next_sort_key, false, {{ is_ended }})))
-        ))) copies as ended_by
+            if(next_sort_key is null and {{ passes_truncates }}, truncates, null) as truncates
+        from (
+            select
+                *,
+                if(is_copy, array_min(filter(
+                    truncates, one -> if(is_deleted or one.sort_key > next_sort_key, false, {{ is_ended }})
+                )), null) as ended_by
+            from _compared_versions
+            cross join (select *, explode(array(false, true)) as is_copy from {{ truncates }})
+        )
+        where not is_copy or ended_by is not null
         {%- else -%}
         select *, true as is_sent from _compared_versions
         {%- endif %}

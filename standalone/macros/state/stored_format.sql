@@ -33,7 +33,10 @@
 {% macro version_keys() -%}
     {#- All keys of a version in `_remembered`, which is a JSON array. memory.sql describes the last ones. -#}
     {%- set keys = dict({'is_deleted': 'is_deleted'}, **resequencer.version_facts()) -%}
-    {%- do keys.update({'payload_hash': 'digest', 'kept': 'kept', 'supplies': 'supplies', 'payload': 'own', 'diagnostics': 'notes'}) -%}
+    {%- do keys.update({
+        'payload_hash': 'digest', 'kept': 'kept', 'supplies': 'supplies', 'payload': 'own', 'diagnostics': 'notes',
+        'differs': 'differs', 'nulls': 'nulls',
+    }) -%}
     {%- do return(keys) -%}
 {%- endmacro %}
 
@@ -41,6 +44,7 @@
     {#- The keys of `_last_run`, which is a JSON object. previous_state_run describes the values. -#}
     {%- do return({
         'truncates': 'truncates', 'load_type': 'load_type', 'ignores_load': 'ignores_load', 'input_config_hash': 'reading',
+        'order_types': 'order_types', 'first_load': 'first_load', 'first_load_rows': 'first_load_rows',
     }) -%}
 {%- endmacro %}
 
@@ -68,6 +72,31 @@
     {%- set parts = {} -%}
     {%- for value in values -%}{%- do parts.update({'part_' ~ loop.index: value}) -%}{%- endfor -%}
     {{ resequencer.struct_of(parts) }}
+{%- endmacro %}
+
+{% macro fields_of_parts(values, struct) -%}
+    {#- The reverse: {value: SQL} for the fields of such a struct. -#}
+    {%- set fields = {} -%}
+    {%- for value in values if value not in fields -%}
+        {%- do fields.update({value: struct ~ '.part_' ~ (values.index(value) + 1)}) -%}
+    {%- endfor -%}
+    {%- do return(fields) -%}
+{%- endmacro %}
+
+{% macro order_types_in_json(remembered, order_values) -%}
+    {#- Release 0.6.0 has stored no types of the order values. These are the types that one value of `_remembered` allows. -#}
+    {%- set day, types = '"[0-9]{4}-[0-9]{2}-[0-9]{2}', [] -%}
+    {%- for field in order_values.values() -%}
+        {%- set found = [] -%}
+        {%- for pattern, type in {
+            '-?[0-9]': 'number', day ~ '"': 'date or string', day ~ ' [0-9:]{8}[.][0-9]{6}"': 'timestamp or string',
+            '"(?!NaN|-?Infinity)': 'string or binary',
+        }.items() if modules.re.search('"' ~ field.split('.') | last ~ '":' ~ pattern, remembered) -%}
+            {%- do found.append(type) -%}
+        {%- endfor -%}
+        {%- do types.append((found + [none]) | first) -%}
+    {%- endfor -%}
+    {%- do return(types) -%}
 {%- endmacro %}
 
 {% macro unchanged_flag(name) -%}

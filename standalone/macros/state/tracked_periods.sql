@@ -20,7 +20,8 @@
         select
             *,
             (last(if(is_first, struct(valid_from), null), true) over in_order).valid_from as starts,
-            sum(int(is_first)) over in_order as period
+            sum(int(is_first)) over in_order as period,
+            row_number() over in_order as position
         from _period_bounds
         {{ in_order }}
 
@@ -33,7 +34,7 @@
             select
                 *,
                 collect_list(if(is_sent and not is_last, struct(extra, payload), null)) over (
-                    partition by bucket, row_key, period
+                    partition by bucket, row_key, period order by position rows between unbounded preceding and unbounded following
                 ) as inner_versions
             from _numbered_periods
         )

@@ -10,7 +10,13 @@
         with _read_truncates as (
 
             -- The truncates of this run. Every other change only adds the name of its table.
-            select collect_set({{ resequencer._truncate_of_change(previous_run) }}) as truncates
+            select
+                collect_set({{ resequencer._truncate_of_change(previous_run) }}) as truncates,
+                {%- if previous_run.is_incremental and previous_run.lowest_bucket is none %}
+                min(if(is_truncate, null, {{ resequencer.bucket_of('row_key') }})) as lowest_bucket
+                {%- else %}
+                bigint({{ previous_run.lowest_bucket | tojson }}) as lowest_bucket
+                {%- endif %}
             from _changes
             where is_truncate or scope is not null
 
@@ -20,17 +26,20 @@
         _stored_and_new_truncates as (
 
             select
-                {{ resequencer._stored_truncates('truncates[0]', previous_run) }}
-                || filter(truncates, one -> {{ resequencer._is_new('one', 'truncates[0]', spec, previous_run) }}) as truncates
-            from _read_truncates
+                array_distinct(known || filter(truncates, one -> {{ resequencer._is_new('one', 'known', spec) }})) as truncates,
+                lowest_bucket
+            from (select *, {{ resequencer._stored_truncates('truncates[0]', previous_run) }} as known from _read_truncates)
 
         )
 
         -- latest_state needs only the newest truncate of each scope.
-        select sort_array(filter(truncates, one -> {{ spec.is_history | lower }} or not exists(
-            truncates, other -> other.scope = one.scope and array(other.sort_key) > array(one.sort_key)
-        ))) as truncates
+        select
+            sort_array(filter(truncates, one -> {{ spec.is_history | lower }} or not exists(
+                real, other -> other.scope = one.scope and array(other.sort_key) > array(one.sort_key)
+            ))) as truncates,
+            lowest_bucket
         from _stored_and_new_truncates
+        lateral view explode(array(filter(truncates, one -> one.sort_key is not null))) placed as real
         {%- else %}
 
         select * from _read_truncates
@@ -39,11 +48,19 @@
     {{ feed.with_checked_scopes(truncates, feed) }}
 {%- endmacro %}
 
+{% macro stores_truncates() -%}
+    {#-
+        SQL over a key's newest version and `_truncates`: whether its row stores the truncates. A run reads them from all rows.
+        A long list is stored in so few rows that each has four truncates on average. The lowest bucket always has it.
+    -#}
+    bucket <= greatest(nvl(lowest_bucket, bucket), {{ 4 * resequencer.bucket_count() }} div greatest(size(truncates), 1))
+{%- endmacro %}
+
 {% macro is_new_truncate(spec, previous_run) -%}
     {#- SQL over unread_changes: whether the row is a truncate that no earlier run has applied. -#}
     {%- if spec.truncated_when -%}
         {%- set truncate = resequencer._truncate_of_change(previous_run) -%}
-        is_truncate and exists(array({{ truncate }}), one -> {{ resequencer._is_new('one', truncate, spec, previous_run) }})
+        is_truncate and {{ resequencer._is_new(truncate, resequencer._stored_truncates(truncate, previous_run), spec) }}
     {%- else -%}
         false
     {%- endif -%}
@@ -70,10 +87,10 @@
     )
 {%- endmacro %}
 
-{% macro _is_new(one, example, spec, previous_run) -%}
+{% macro _is_new(one, stored, spec) -%}
     {#- In latest_state, a truncate is also covered by a newer one. An array makes null values comparable. -#}
     not exists(
-        {{ resequencer._stored_truncates(example, previous_run) }},
+        {{ stored }},
         other -> other.scope = {{ one }}.scope
         and array(other.sort_key) {% if spec.is_history %}={% else %}>={% endif %} array({{ one }}.sort_key)
     )
@@ -87,5 +104,5 @@
         resequencer.sql_text('[' ~ previous_run.truncates | join(',') ~ ']'),
         'array(array(' ~ resequencer.with_stored_keys(keys, of_example) ~ '))'
     ) -%}
-    array_distinct(transform(flatten({{ lists }}), stored -> {{ resequencer.struct_of(resequencer.fields_of_stored(keys, 'stored')) }}))
+    transform(flatten({{ lists }}), stored -> {{ resequencer.struct_of(resequencer.fields_of_stored(keys, 'stored')) }})
 {%- endmacro %}

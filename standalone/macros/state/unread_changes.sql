@@ -1,13 +1,21 @@
-{% macro unread_changes(spec, feed, previous_run) -%}
+{% macro unread_changes(spec, feed, previous_run, schema=none) -%}
     {#- The input's rows in the columns of the later stages. Only this stage and the feed see the input's own columns. -#}
     {%- set is_truncate = 'coalesce(' ~ (spec.truncated_when or 'false') ~ ', false)' -%}
     {%- set payload = resequencer.struct_of(spec.payload) if spec.payload else 'struct(*)' -%}
+    {%- set key = resequencer.struct_of(resequencer.key_columns(spec)) -%}
+    {%- set schema_stops -%}
+        {% if schema %}{{ resequencer.stop_at_changed_schema(spec, feed, previous_run, schema) }}{% endif %}
+    {%- endset -%}
     select
         *,
         {{ resequencer.schema_hash(spec, feed, 'payload', previous_run.ignored_columns) }} as schema_hash
     from (
         select
-            {{ resequencer.struct_of(resequencer.key_columns(spec)) }} as row_key,
+            {%- if schema_stops | trim %}
+            case {{ schema_stops }} else {{ key }} end as row_key,
+            {%- else %}
+            {{ key }} as row_key,
+            {%- endif %}
             {{ feed.sort_key }} as sort_key,
             {{ payload }} as payload,
             coalesce({{ spec.deleted_when or 'false' }}, false) as is_deleted,

@@ -56,11 +56,11 @@
 {% macro debezium_sort_key_of_0_5() -%}
     {%- set position -%}
         cast(case
-            when _row is not null then cast(_log.major as decimal(10, 0)) * 1e22BD + _log.minor * 1e8BD + _row
-            else if(_op = 'r', _log.major, _log.minor)
+            when _dbz_row is not null then cast(_dbz_log.major as decimal(10, 0)) * 1e22BD + _dbz_log.minor * 1e8BD + _dbz_row
+            else if(_dbz_op = 'r', _dbz_log.major, _dbz_log.minor)
         end as decimal(38, 0))
     {%- endset -%}
-    {{ resequencer.numbered_parts([position, '_operation_rank', '_emitted_us', '_table']) }}
+    {{ resequencer.numbered_parts([position, '_dbz_operation_rank', '_dbz_emitted_us', '_dbz_table']) }}
 {%- endmacro %}
 
 {% macro remembered_of_any_release(spec, previous_run) -%}

@@ -24,7 +24,7 @@
     {%- endif %}
 {%- endmacro %}
 
-{% macro read_and_recalled_versions(spec, feed, previous_run) -%}
+{% macro read_and_recalled_versions(spec, feed, previous_run, schema) -%}
     select
         *,
         case
@@ -33,7 +33,7 @@
             {{ resequencer._stop_at_converted_values(spec, previous_run) }}
             else false
         end as is_replaced
-    from ({{ resequencer.recalled_versions(spec, feed, previous_run) }})
+    from ({{ resequencer.recalled_versions(spec, feed, previous_run, schema) }})
     window tied as (partition by bucket, row_key, sort_key)
 {%- endmacro %}
 
@@ -68,18 +68,19 @@
 
 {% macro _is_replaced(spec) -%}
     {#-
-        SQL for whether the input's rows replace a stored version with their order values. Without loaded_at, they always do.
-        With it, they do if the version's own load now gives other values, or if the version was read with other columns.
+        SQL for whether the input's rows replace a stored version with their order values. A row that is stored already is no correction,
+        because its ties may have expired. With loaded_at, a correction must have the version's own load, or other columns.
     -#}
+    {%- set identity = 'payload_hash ^ int(is_deleted)' -%}
+    {%- set stored = 'collect_set(if(is_stored, ' ~ identity ~ ', null)) over tied' -%}
+    {%- set read = 'collect_set(if(is_stored, null, ' ~ identity ~ '))' -%}
     {%- if spec.loaded_at -%}
-        {%- set stored = 'collect_set(if(is_stored, payload_hash, null)) over tied' -%}
-        {%- set read = 'collect_set(if(is_stored, null, payload_hash))' -%}
         (
             size(array_except({{ read }} over (partition by bucket, row_key, sort_key, load), {{ stored }})) > 0
             or schema_hash <> max(if(is_stored, null, schema_hash)) over tied and size({{ read }} over tied) >= size({{ stored }})
         ) is true
     {%- else -%}
-        not min(is_stored) over tied
+        size(array_except({{ read }} over tied, {{ stored }})) > 0 or array_contains({{ read }} over tied, {{ identity }})
     {%- endif -%}
 {%- endmacro %}
 

@@ -1,0 +1,117 @@
+{#-
+    A merge casts each value to the stored type, and the input may no longer have the stored rows. So a changed type stops the run.
+    A `check` has these entries:
+      sql     the expression over the input whose type it checks
+      stored  the stored type
+      fits    a macro that gives SQL for whether a type can continue the stored one
+      name, fix  the words of the error
+-#}
+
+{% macro column_checks(columns, stored_types) -%}
+    {#- The checks of the columns {name: SQL} that the model stores. -#}
+    {%- set checks = [] -%}
+    {#- dbt compares the types itself with sync_all_columns. An outer select may convert them. -#}
+    {%- if config.get('on_schema_change') == 'sync_all_columns' or resequencer.model_lists_columns() -%}{%- do return([]) -%}{%- endif -%}
+    {%- for name, sql in columns.items() -%}
+        {%- for stored_name, type in stored_types.items() if stored_name | lower == name | lower -%}
+            {%- do checks.append({
+                'sql': sql, 'stored': type, 'fits': resequencer._fits_stored_column, 'name': 'The column ' ~ name,
+                'fix': "cast it to the stored type in the input, or change the model's column as docs/schema-changes.md shows.",
+            }) -%}
+        {%- endfor -%}
+    {%- endfor -%}
+    {%- do return(checks) -%}
+{%- endmacro %}
+
+{% macro check_known_types(checks, input_types) -%}
+    {#- Stops at a changed type. `input_types` has the known types as {SQL: type}. Returns the checks that only the query can make. -#}
+    {%- set branches = [] -%}
+    {%- for check in checks if check.sql in input_types and input_types[check.sql] != check.stored -%}
+        {%- set type = resequencer.sql_text(input_types[check.sql]) -%}
+        {%- do branches.append('when not ' ~ check.fits(type, check.stored) ~ ' then ' ~ resequencer._type_error(check, type)) -%}
+    {%- endfor -%}
+    {%- if branches -%}
+        {%- set error = run_query('select case ' ~ branches | join(' ') ~ ' end').rows[0][0] -%}
+        {%- if error -%}{%- do exceptions.raise_compiler_error(error) -%}{%- endif -%}
+    {%- endif -%}
+    {%- do return(checks | rejectattr('sql', 'in', input_types) | list) -%}
+{%- endmacro %}
+
+{% macro stop_at_changed_types(checks) -%}
+    {#- The same checks as branches of a `case` over the input, for a CTE. Spark evaluates them once, while it plans the query. -#}
+    {%- for check in checks %}
+    {%- set type = 'typeof(' ~ check.sql ~ ')' %}
+    when not {{ check.fits(type, check.stored) }} then raise_error({{ resequencer._type_error(check, type) }})
+    {%- endfor %}
+{%- endmacro %}
+
+{% macro stored_input_columns(stored_types, added_columns, first_added, anchors) -%}
+    {#-
+        The stored columns that have surely come from the input. A select around the macro may add columns of its own.
+        Only those between one of the input's columns `anchors` and the macro's column `first_added` are then known.
+    -#}
+    {%- set names = stored_types | list -%}
+    {%- if resequencer.model_is_bare_call() -%}
+        {%- do return(names | reject('in', added_columns) | list) -%}
+    {%- elif resequencer.model_lists_columns() or first_added not in names -%}
+        {%- do return([]) -%}
+    {%- endif -%}
+    {%- for name in names[:names.index(first_added)] -%}
+        {%- if name in anchors -%}{%- do return(names[loop.index0:names.index(first_added)]) -%}{%- endif -%}
+    {%- endfor -%}
+    {%- do return([]) -%}
+{%- endmacro %}
+
+{% macro check_lost_columns(stored_names, stored_types, input_names) -%}
+    {#- Only other adapters than dbt-spark can drop a column with sync_all_columns. -#}
+    {%- set may_drop = config.get('on_schema_change') == 'sync_all_columns' and target.type not in ['spark', 'sparksession'] -%}
+    {%- for name in stored_names if name | lower not in input_names | map('lower') | list and not may_drop -%}
+        {%- do exceptions.raise_compiler_error(
+            'The column ' ~ name ~ ' is stored in ' ~ model.name ~ ', but its input no longer gives it. Fix: select cast(null as '
+            ~ stored_types[name] ~ ') as ' ~ name ~ " in the input, or drop the model's column as docs/schema-changes.md shows."
+        ) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _type_error(check, type) -%}
+    {{ resequencer.sql_text(check.name ~ ' has changed its type to ') }} || {{ type }}
+    || {{ resequencer.sql_text(', but ' ~ model.name ~ ' stores ' ~ check.stored ~ '. Fix: ' ~ check.fix) }}
+{%- endmacro %}
+
+{% macro _fits_stored_column(type, stored) -%}
+    {#- A narrower number fits, and so does a struct with its fields in another order, unless JSON would change its values. -#}
+    {%- set narrower = {
+        'smallint': ['tinyint'], 'int': ['tinyint', 'smallint'], 'bigint': ['tinyint', 'smallint', 'int'],
+        'double': ['tinyint', 'smallint', 'int', 'float'],
+    }.get(stored, []) -%}
+    {%- set decimal = modules.re.findall('^decimal[(]([0-9]+),([0-9]+)[)]$', stored) -%}
+    {%- set given, wanted = resequencer._plain_type(type, stored), resequencer._plain_type(resequencer.sql_text(stored), stored) -%}
+    (
+        {{ type }} in ({{ resequencer.text_literals(narrower + ['void']) }})
+        {%- if decimal %}
+        {%- set digits, scale = decimal[0] | map('int') | list %}
+        or (
+            try_cast(regexp_extract({{ type }}, '^decimal[(][0-9]+,([0-9]+)') as int) <= {{ scale }}
+            and try_cast(regexp_extract({{ type }}, '^decimal[(]([0-9]+)') as int)
+            - try_cast(regexp_extract({{ type }}, '^decimal[(][0-9]+,([0-9]+)') as int) <= {{ digits - scale }}
+            or decode({{ type }}, 'tinyint', 3, 'smallint', 5, 'int', 10, 'bigint', 19) <= {{ digits - scale }}
+        ) is true
+        {%- elif 'struct<' in stored and not resequencer.is_changed_by_json(stored) %}
+        or sort_array(split({{ given }}, '[<>,]')) = sort_array(split({{ wanted }}, '[<>,]'))
+        {%- else %}
+        or {{ given }} = {{ wanted }}
+        {%- endif %}
+    )
+{%- endmacro %}
+
+{% macro _plain_type(type, stored) -%}
+    {#- SQL for a type without the details that a table may not keep. Iceberg stores every small number as an int. -#}
+    {%- set plain -%}
+        regexp_replace({{ type }}, '(var)?char[(][0-9]+[)]|string collate [A-Za-z0-9_.]+', 'string')
+    {%- endset -%}
+    {%- if modules.re.search('(tiny|small)int', stored) -%}
+        {{ plain }}
+    {%- else -%}
+        regexp_replace({{ plain }}, '(?<=[<:,])(tiny|small)int(?=[>,])', 'int')
+    {%- endif -%}
+{%- endmacro %}

@@ -1,0 +1,144 @@
+"""Incremental state tables whose input loses, widens, retypes or reorders columns."""
+
+import pytest
+from tests.support.change_events import debezium, event
+from tests.support.manual import blocks, read
+from tests.support.user_project import FILE_FORMAT, call, merged_by
+
+STATE = {"key": "id", "order_by": "n", "loaded_at": "load"}
+HISTORY = ["id", "version_number"]
+
+
+def land(user, **rows):
+    """Leaves one row in each input."""
+    for name, row in rows.items():
+        user.rows(f"drop table if exists {{s}}.{name}_input")
+        user.rows(f"create table {{s}}.{name}_input using parquet as select 1 as id, {row}")
+
+
+def of_table(user, name, **more):
+    return merged_by(HISTORY) + call("state_history", f"'{user.schema}.{name}_input'", **STATE | more)
+
+
+def of_cte(user, name, config=None, more="", **arguments):
+    cte = f"with changes as (select *{more} from {user.schema}.{name}_input) "
+    return merged_by(HISTORY, **config or {}) + cte + call("state_history", "'changes'", **STATE | arguments)
+
+
+def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
+    land(
+        user,
+        customers="1 as n, 1 as load, cast(1.5 as decimal(10,2)) as price, 'f' as fax, 1 as qty",
+        nested="1 as n, 1 as load, struct('Oslo' as city, 150 as zip) as address, 'a@x' as Email, 5000000000 as big",
+        retyped="1767225600000 as n, 1 as load, 1 as qty",
+    )
+    user.models(
+        customers=of_table(user, "customers"),
+        nested=of_table(user, "nested"),
+        cased=of_cte(user, "nested").replace("*", "id, n, load, address, Email"),
+        retyped=merged_by("id")
+        + call("latest_state", f"'{user.schema}.retyped_input'", **STATE, columns=["id"]),
+        widened=of_cte(user, "retyped", order_by="load", columns=["qty"]),
+    )
+    user.dbt("run")
+
+    land(
+        user,
+        customers="2 as n, 2 as load, cast(0.0049 as decimal(12,4)) as price, 1 as qty",
+        nested="2 as load, 2 as n, struct(3000 as zip, 'Bern' as city) as address, 'b@x' as email, 7 as big",
+        retyped="timestamp '2026-01-02' as n, 2 as load, 2.75D as qty",
+    )
+    user.models(cased=of_cte(user, "nested").replace("*", "id, n, load, address, email"))
+    errors = user.errors("run")
+    assert "The column fax is stored in customers, but its input no longer gives it" in errors.pop(
+        "customers"
+    )
+    assert "The column qty has changed its type to double, but widened stores int" in errors.pop("widened")
+    assert (
+        "The order value n has changed its type to timestamp, but retyped stores bigint" in errors["retyped"]
+    )
+    assert len(errors.pop("retyped").splitlines()) < 12
+    assert errors == {}
+    both = [("Oslo", 150, "a@x"), ("Bern", 3000, "b@x")]
+    for model in ("nested", "cased"):
+        assert user.rows(f"select address.city, address.zip, email from {{s}}.{model} order by n") == both
+    assert user.rows("select big from {s}.nested order by n") == [(5_000_000_000,), (7,)]
+
+    if user.spark.version < "4" or FILE_FORMAT != "delta":
+        return
+    rewrite, widen = blocks(read("docs/schema-changes.md"), "sql")
+    for statement in (rewrite, *widen.split(";")):
+        user.rows(statement.replace("customers", "{s}.customers"))
+    land(
+        user,
+        customers="2 as n, 2 as load, cast(0.0049 as decimal(12,4)) as price, 5000000000 as qty",
+        retyped="unix_millis(timestamp '2026-01-02') as n, 2 as load",
+    )
+    user.dbt("run", "--select", "customers", "retyped")
+    assert user.rows("select string(price), qty from {s}.customers order by n") == [
+        ("1.5000", 1),
+        ("0.0049", 5_000_000_000),
+    ]
+    assert user.rows("select _last_load, _remembered like '%:1767225600000}%' from {s}.retyped") == [
+        (2, False)
+    ]
+
+
+@pytest.mark.long(part="standalone")
+def test_rarer_changes_of_a_column(user):
+    wide = ", ".join(f"{number} as f{number}" for number in range(30))
+    land(
+        user,
+        gains="1 as n, 1 as load, struct('Oslo' as city, '0150' as zip) as address",
+        large=f"1 as n, 1 as load, struct({wide}) as fields",
+        lost="1 as n, 1 as load, 'f' as fax",
+        text="'2026-01-01 00:00:00' as n, 1 as load",
+    )
+    events = user.append("events", "value string", [(event("c", 1, id=1, qty=1),)])
+
+    def mirror(type_):
+        return merged_by("id") + call(
+            "latest_state", debezium(events, "notes", "id", {"id": "int", "qty": type_})
+        )
+
+    wrapped = call("state_history", f"'{user.schema}.lost_input'", **STATE)
+    user.models(
+        gains=of_table(user, "gains"),
+        large=of_table(user, "large"),
+        lost_in_cte=of_cte(user, "lost"),
+        wrapped=merged_by(HISTORY) + f"select 1 as before, *, 2 as after from ({wrapped})",
+        text=merged_by("id") + call("latest_state", f"'{user.schema}.text_input'", **STATE, columns=["id"]),
+        with_map=of_cte(user, "gains", {"on_schema_change": "append_new_columns"}, ", map(1, 2) as pairs"),
+        mirror=mirror("int"),
+    )
+    with user.release("cc338f32"):
+        user.dbt("run")
+
+    land(
+        user,
+        gains="2 as n, 2 as load, struct('Bern' as city, 'CH' as country, '3000' as zip) as address",
+        large=f"2 as n, 2 as load, struct({wide.replace('29 as', '2.5D as')}) as fields",
+        lost="2 as n, 2 as load",
+        text="timestamp '2026-01-02' as n, 2 as load",
+        mapped="2 as n, 2 as load, struct('Bern' as city, '3000' as zip) as address, 'gold' as tier",
+    )
+    with_map = of_cte(user, "mapped", {"on_schema_change": "append_new_columns"}, ", map(1, 2) as pairs")
+    user.models(mirror=mirror("bigint"), with_map=with_map)
+    errors = user.errors("run")
+    for model, said in {
+        "gains": "The column address has changed its type",
+        "large": "The column fields has changed its type",
+        "lost_in_cte": "`fax`",
+        "wrapped": "The column fax is stored in wrapped",
+        "text": "The order value n has changed its type to timestamp",
+        "with_map": "The input has the new column tier",
+        "mirror": "The column qty has changed its type to bigint",
+    }.items():
+        assert said in errors[model]
+
+    user.rows("alter table {s}.gains add columns (address.country string)")
+    user.dbt("run", "--select", "gains")
+    assert user.rows("select address.city, address.country, address.zip from {s}.gains order by n") == [
+        ("Oslo", None, "0150"),
+        ("Bern", "CH", "3000"),
+    ]
