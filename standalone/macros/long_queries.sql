@@ -2,6 +2,7 @@
     {#-
         The query as a relation. Spark gives up after 100 passes of its analyzer. Each nested select takes about two, and in Spark 3.5
         each nested function takes one. A lateral subquery has its own count.
+        The query must define no CTE. Spark 4.1 can then confuse the outer CTEs that it reads (SPARK-56921), mostly in a new process.
     -#}
     (select apart.* from values (1) as one_row, lateral ({{ query }}) as apart)
 {%- endmacro %}
@@ -14,7 +15,7 @@
 
     {#- The most frequent internal names get short ones, unless they may also mean something of the user's. -#}
     {%- for name in [
-        'payload', 'in_order', 'sort_key', 'next_sort_key', 'clears', 'row_key', 'bucket', 'truncates', 'ended_by', 'lowest_bucket',
+        'payload', 'in_order', 'sort_key', 'next_sort_key', 'clears', 'row_key', 'bucket', 'truncates', 'ended_by', 'last_bucket',
         '_dbz_unchanged', '_dbz_table', '_dbz_log', '_sent', '_fields', '_payload', '_numbers', '_instants',
     ] if name not in text_of_user | lower and '`' ~ name ~ '`' not in query -%}
         {%- set short = '_' ~ 'abcdefghijklmnopqrstuvwxyz'[loop.index0] -%}

@@ -7,15 +7,16 @@
       name, fix  the words of the error
 -#}
 
-{% macro column_checks(columns, stored_types) -%}
-    {#- The checks of the columns {name: SQL} that the model stores. -#}
+{% macro column_checks(columns, stored_types, passes_json=false) -%}
+    {#- The checks of the columns {name: SQL} that the model stores. With `passes_json`, stored values are read into the input's types. -#}
+    {%- set fits = resequencer._fits_through_json if passes_json else resequencer._fits_stored_column -%}
     {%- set checks = [] -%}
     {#- dbt compares the types itself with sync_all_columns. An outer select may convert them. -#}
     {%- if config.get('on_schema_change') == 'sync_all_columns' or resequencer.model_lists_columns() -%}{%- do return([]) -%}{%- endif -%}
     {%- for name, sql in columns.items() -%}
         {%- for stored_name, type in stored_types.items() if stored_name | lower == name | lower -%}
             {%- do checks.append({
-                'sql': sql, 'stored': type, 'fits': resequencer._fits_stored_column, 'name': 'The column ' ~ name,
+                'sql': sql, 'stored': type, 'fits': fits, 'name': 'The column ' ~ name,
                 'fix': "cast it to the stored type in the input, or change the model's column as docs/schema-changes.md shows.",
             }) -%}
         {%- endfor -%}
@@ -28,10 +29,10 @@
     {%- set branches = [] -%}
     {%- for check in checks if check.sql in input_types and input_types[check.sql] != check.stored -%}
         {%- set type = resequencer.sql_text(input_types[check.sql]) -%}
-        {%- do branches.append('when not ' ~ check.fits(type, check.stored) ~ ' then ' ~ resequencer._type_error(check, type)) -%}
+        {%- do branches.append('if(' ~ check.fits(type, check.stored) ~ ', null, ' ~ resequencer._type_error(check, type) ~ ')') -%}
     {%- endfor -%}
     {%- if branches -%}
-        {%- set error = run_query('select case ' ~ branches | join(' ') ~ ' end').rows[0][0] -%}
+        {%- set error = run_query('select concat_ws(char(10), ' ~ branches | join(', ') ~ ')').rows[0][0] -%}
         {%- if error -%}{%- do exceptions.raise_compiler_error(error) -%}{%- endif -%}
     {%- endif -%}
     {%- do return(checks | rejectattr('sql', 'in', input_types) | list) -%}
@@ -68,7 +69,8 @@
     {%- for name in stored_names if name | lower not in input_names | map('lower') | list and not may_drop -%}
         {%- do exceptions.raise_compiler_error(
             'The column ' ~ name ~ ' is stored in ' ~ model.name ~ ', but its input no longer gives it. Fix: select cast(null as '
-            ~ stored_types[name] ~ ') as ' ~ name ~ " in the input, or drop the model's column as docs/schema-changes.md shows."
+            ~ stored_types[name] ~ ') as ' ~ name ~ " in the input, or remove the model's column."
+            ~ ' Read docs/schema-changes.md first, because the null can replace stored values.'
         ) -%}
     {%- endfor -%}
 {%- endmacro %}
@@ -76,6 +78,15 @@
 {% macro _type_error(check, type) -%}
     {{ resequencer.sql_text(check.name ~ ' has changed its type to ') }} || {{ type }}
     || {{ resequencer.sql_text(', but ' ~ model.name ~ ' stores ' ~ check.stored ~ '. Fix: ' ~ check.fix) }}
+{%- endmacro %}
+
+{% macro _fits_through_json(type, stored) -%}
+    {#- An untyped null would lose the stored values, and a narrower fraction would round them. -#}
+    {%- if modules.re.match('decimal|double', stored) -%}
+        ({{ type }} = {{ resequencer.sql_text(stored) }})
+    {%- else -%}
+        ({{ type }} <> 'void' and {{ resequencer._fits_stored_column(type, stored) }})
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro _fits_stored_column(type, stored) -%}
@@ -105,13 +116,11 @@
 {%- endmacro %}
 
 {% macro _plain_type(type, stored) -%}
-    {#- SQL for a type without the details that a table may not keep. Iceberg stores every small number as an int. -#}
+    {#- SQL for a type without the details that a table may not keep. A nested whole number counts as the narrowest stored one. -#}
     {%- set plain -%}
         regexp_replace({{ type }}, '(var)?char[(][0-9]+[)]|string collate [A-Za-z0-9_.]+', 'string')
     {%- endset -%}
-    {%- if modules.re.search('(tiny|small)int', stored) -%}
-        {{ plain }}
-    {%- else -%}
-        regexp_replace({{ plain }}, '(?<=[<:,])(tiny|small)int(?=[>,])', 'int')
-    {%- endif -%}
+    {%- set whole = ['tinyint', 'smallint', 'int', 'bigint'] -%}
+    {%- set narrowest = (whole | select('in', modules.re.findall('[<:,]([a-z]*int)(?=[>,])', stored)) | list + whole) | first -%}
+    regexp_replace({{ plain }}, '(?<=[<:,])({{ whole[:whole.index(narrowest) + 1] | join('|') }})(?=[>,])', '{{ narrowest }}')
 {%- endmacro %}

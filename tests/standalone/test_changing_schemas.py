@@ -93,6 +93,7 @@ def test_rarer_changes_of_a_column(user):
         large=f"1 as n, 1 as load, struct({wide}) as fields",
         lost="1 as n, 1 as load, 'f' as fax",
         text="'2026-01-01 00:00:00' as n, 1 as load",
+        narrow="1 as n, 1 as load, 0.0049 as price, array(1L) as sizes, date '2026-01-01' as day",
     )
     events = user.append("events", "value string", [(event("c", 1, id=1, qty=1),)])
 
@@ -110,6 +111,9 @@ def test_rarer_changes_of_a_column(user):
         text=merged_by("id") + call("latest_state", f"'{user.schema}.text_input'", **STATE, columns=["id"]),
         with_map=of_cte(user, "gains", {"on_schema_change": "append_new_columns"}, ", map(1, 2) as pairs"),
         mirror=mirror("int"),
+        narrow=of_table(user, "narrow", columns=["price", "sizes"], track=["sizes"]),
+        rounded=of_cte(user, "narrow"),
+        dated=of_table(user, "narrow", columns=["id"], changed_at="day"),
     )
     with user.release("cc338f32"):
         user.dbt("run")
@@ -120,6 +124,7 @@ def test_rarer_changes_of_a_column(user):
         large=f"2 as n, 2 as load, struct({wide.replace('29 as', '2.5D as')}) as fields",
         lost="2 as n, 2 as load",
         text="timestamp '2026-01-02' as n, 2 as load",
+        narrow="2 as n, 2 as load, 0.5 as price, array(1) as sizes, now() as day",
         mapped="2 as n, 2 as load, struct('Bern' as city, '3000' as zip) as address, 'gold' as tier",
     )
     with_map = of_cte(user, "mapped", {"on_schema_change": "append_new_columns"}, ", map(1, 2) as pairs")
@@ -132,9 +137,15 @@ def test_rarer_changes_of_a_column(user):
         "wrapped": "The column fax is stored in wrapped",
         "text": "The order value n has changed its type to timestamp",
         "with_map": "The input has the new column tier",
+        "rounded": "The column price has changed its type to decimal(1,1)",
+        "dated": "The order value day has changed its type to timestamp",
         "mirror": "The column qty has changed its type to bigint",
     }.items():
         assert said in errors[model]
+
+    assert user.rows("select string(price), _remembered like '%0.0049%' from {s}.narrow") == [
+        ("0.5000", True)
+    ]
 
     user.rows("alter table {s}.gains add columns (address.country string)")
     user.dbt("run", "--select", "gains")

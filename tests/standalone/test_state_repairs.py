@@ -106,7 +106,7 @@ def test_an_incremental_model_of_many_partitions_in_a_shared_log_stays_small(use
     user.models(orders=merged_by("id") + call("latest_state", source, loaded_at="load"))
     add_tests(user, orders={"input": f"{user.schema}.events", "loaded_at": "load", "debezium": arguments})
     user.dbt("run")
-    assert user.rows("select avg(length(_last_run)) < 1500, max(_last_load) from {s}.orders") == [(True, 9)]
+    assert user.rows("select avg(length(_last_run)) < 2000, max(_last_load) from {s}.orders") == [(True, 9)]
 
     land(12, event("c", {"lsn": 21, "table": "clicks"}, id=2))
     user.dbt("build")

@@ -61,9 +61,10 @@ def land(user):
 def test_incremental_models_store_the_pinned_values(user):
     land(user)
     user.models(**typical_models())
+    compiled = sorted(user.dbt("compile"), key=lambda one: one.node.name)
     found = [
         {"model": one.node.name} | of_release_0_6(row)
-        for one in sorted(user.dbt("compile"), key=lambda one: one.node.name)
+        for one in compiled
         for row in user.rows(f"select {STORED} from ({one.node.compiled_code}) order by id, _remembered")
     ]
     assert found == [json.loads(line) for line in PINNED.read_text().splitlines()]
@@ -86,7 +87,9 @@ def test_incremental_models_of_release_0_6_continue_from_their_cursor(user, name
     user.rows("insert into pinned.changes values (1, 3, 'U', null, 'same', 3), (9, 1, 'U', null, null, 0)")
     later = event("u", 40, sent=4, id=1, bio="__debezium_unavailable_value", total="AA==")
     user.rows(f"insert into pinned.events values ('{later}', 3), ('{event('c', 41, id=9)}', 0)")
-    user.dbt("run")
+    for one in user.dbt("run"):
+        plan = user.spark.sql(one.node.compiled_code)._jdf.queryExecution().analyzed().toString()
+        assert plan.count("WithCTE") == 1, "Spark 4.1 confuses nested CTEs, but only in a new process"
     for name, query, rows in [
         ("latest", "select id, n, email, bio from {} where not is_deleted", [(1, 3, "a@x", "long")]),
         ("mirror", "select id, bio, int(total) from {}", [(1, "long", 0), (2, "b", None)]),

@@ -32,11 +32,10 @@
     {%- if not input_type or resequencer.is_partial_run() -%}{%- do return(cursor) -%}{%- endif -%}
 
     {%- do cursor.update(resequencer.check_skipped_loads(relation, loaded_at, lookback, cursor)) -%}
-    {%- if follows_all_loads -%}
-        {%- set newest = resequencer._newest_load_of_input(relation, loaded_at, cursor) -%}
-        {%- if newest is not none and (stored.load is none or newest > stored.load) -%}
-            {%- do cursor.update({'reached': newest, 'has_passed_loads': true}) -%}
-        {%- endif -%}
+    {#- The model's query comes later, so it reads every row that the check has seen. -#}
+    {%- set newest = cursor.pop('newest_load') -%}
+    {%- if follows_all_loads and newest is not none and (stored.load is none or newest > stored.load) -%}
+        {%- do cursor.update({'reached': newest, 'has_passed_loads': true}) -%}
     {%- endif -%}
     {%- do return(cursor) -%}
 {%- endmacro %}
@@ -54,12 +53,14 @@
 
 {% macro load_for_cursor(load, type) -%}
     {#-
-        SQL for a load as the cursor counts it. A time in the future would hide all loads until then, so it does not count.
-        A time without a zone may be up to a day ahead in every load. It counts as now.
+        SQL for a load as the cursor counts it. A time in the future would hide all loads until then, so it does not count yet.
+        A time without a zone must have passed both in UTC and in the session's zone.
     -#}
     case
-        when {{ type }} not rlike '^(date|time)' or {{ load }} <= unix_micros(now()) then {{ load }}
-        when {{ type }} <> 'timestamp' and {{ load }} <= unix_micros(now() + interval 1 day) then unix_micros(now())
+        when {{ type }} not rlike '^(date|time)' then {{ load }}
+        when {{ load }} <= unix_micros(now()) and (
+            {{ type }} = 'timestamp' or {{ load }} <= unix_micros(timestamp(string(localtimestamp()) || 'Z'))
+        ) then {{ load }}
     end
 {%- endmacro %}
 
@@ -105,15 +106,6 @@
         {%- do newest.update({'load': newest.load - resequencer.microseconds_of_duration('1d')}) -%}
     {%- endif -%}
     {%- do return(newest) -%}
-{%- endmacro %}
-
-{% macro _newest_load_of_input(relation, loaded_at, cursor) -%}
-    {#- The model's query comes later, so it reads every row that this one has seen. -#}
-    {%- set query -%}
-        select to_json(struct(max({{ resequencer.load_for_cursor('load', resequencer.sql_text(cursor.type)) }}) as load))
-        from (select {{ resequencer.load_number(loaded_at) }} as load from {{ relation }} where {{ cursor.unread_filter }})
-    {%- endset -%}
-    {%- do return(fromjson(run_query(query).rows[0][0]).get('load')) -%}
 {%- endmacro %}
 
 {% macro lookback_in(lookback, type) -%}

@@ -1,47 +1,54 @@
 {% macro check_skipped_loads(relation, loaded_at, lookback, cursor) -%}
     {#-
         Warns of rows that land below the cursor, as far as a run can see that without reading the old loads.
-        Load numbers restart at or below the first load, so the rows up to that load are counted. Returns the cursor with that count.
+        Load numbers restart at or below the first load, so the rows up to that load are counted.
+        Returns first_load and first_load_rows for the cursor, and the newest_load of the input.
     -#}
-    {%- if cursor.first_load is none -%}
-        {%- set cursor = dict(cursor, **resequencer._first_load_of_input(relation, loaded_at)) -%}
-    {%- endif -%}
-    {%- if cursor.load is none or cursor.first_load is none -%}{%- do return(cursor) -%}{%- endif -%}
+    {%- if cursor.load is none -%}{%- do return(resequencer._first_and_newest_load(relation, loaded_at, cursor)) -%}{%- endif -%}
 
-    {%- set is_first = '(' ~ loaded_at ~ ') <= ' ~ resequencer.load_literal(cursor.first_load, cursor.type) -%}
+    {%- set first_load = [cursor.first_load, cursor.load] | reject('none') | first -%}
+    {%- set is_first = '(' ~ loaded_at ~ ') <= ' ~ resequencer.load_literal(first_load, cursor.type) -%}
     {%- set query -%}
-        select to_json(struct(count_if({{ is_first }}) as first_rows, count_if({{ cursor.unread_filter }}) as unread_rows))
-        from {{ relation }}
-        where {{ is_first }} or {{ cursor.unread_filter }}
+        select to_json(struct(
+            count_if(is_first) as first_rows,
+            count_if(is_unread) as unread_rows,
+            max({{ resequencer.load_for_cursor('load', resequencer.sql_text(cursor.type)) }}) as newest_load
+        ))
+        from (
+            select {{ is_first }} as is_first, {{ cursor.unread_filter }} as is_unread, {{ resequencer.load_number(loaded_at) }} as load
+            from {{ relation }}
+            where {{ is_first }} or {{ cursor.unread_filter }}
+        )
     {%- endset -%}
-    {%- set counts = fromjson(run_query(query).rows[0][0]) -%}
-    {%- set is_first_skipped = cursor.first_load < cursor.load - resequencer.lookback_in(lookback, cursor.type) -%}
+    {%- set found = fromjson(run_query(query).rows[0][0]) -%}
+
+    {%- set is_first_skipped = first_load < cursor.load - resequencer.lookback_in(lookback, cursor.type) -%}
+    {%- set below = loaded_at ~ ' is below ' ~ resequencer.load_literal(cursor.load, cursor.type) -%}
     {%- set fix -%}
-        Fix: give new loads a higher value than all earlier ones, and run once with a lookback that covers the skipped rows.
+        Fix: run once with a lookback that covers them. If the loads have restarted, also give new ones higher values than all earlier ones.
     {%- endset -%}
-    {%- if not counts.unread_rows and run_query('select 1 from ' ~ relation ~ ' limit 1').rows -%}
+    {%- if not found.unread_rows and run_query('select 1 from ' ~ relation ~ ' limit 1').rows -%}
+        {%- do resequencer.warn_of_input('The run skips all rows, because ' ~ below ~ ' in the whole input. ' ~ fix) -%}
+    {%- elif is_first_skipped and cursor.first_load_rows is not none and found.first_rows > cursor.first_load_rows -%}
         {%- do resequencer.warn_of_input(
-            'The run reads no row, because ' ~ loaded_at ~ ' is below ' ~ resequencer.load_literal(cursor.load, cursor.type)
-            ~ ' in the whole input. The loads may have restarted. ' ~ fix
-        ) -%}
-    {%- elif is_first_skipped and counts.first_rows > cursor.first_load_rows -%}
-        {%- do resequencer.warn_of_input(
-            'The run skips ' ~ (counts.first_rows - cursor.first_load_rows) ~ ' new rows, because their ' ~ loaded_at ~ ' is below '
-            ~ resequencer.load_literal(cursor.load, cursor.type) ~ '. The loads may have restarted. ' ~ fix
+            'The run skips ' ~ (found.first_rows - cursor.first_load_rows) ~ ' new rows, because their ' ~ below ~ '. ' ~ fix
         ) -%}
     {%- endif -%}
-    {%- do return(dict(cursor, first_load_rows=counts.first_rows)) -%}
+    {%- do return({'first_load': first_load, 'first_load_rows': found.first_rows, 'newest_load': found.get('newest_load')}) -%}
 {%- endmacro %}
 
-{% macro _first_load_of_input(relation, loaded_at) -%}
+{% macro _first_and_newest_load(relation, loaded_at, cursor) -%}
     {%- set query -%}
-        select to_json(struct(load as first_load, count(*) as first_load_rows))
-        from (select {{ resequencer.load_number(loaded_at) }} as load from {{ relation }})
-        where load is not null
-        group by load
-        order by load
-        limit 1
+        select to_json(struct(
+            min(load) as first_load,
+            min_by(row_count, load) as first_load_rows,
+            max({{ resequencer.load_for_cursor('load', resequencer.sql_text(cursor.type)) }}) as newest_load
+        ), map('ignoreNullFields', 'false'))
+        from (
+            select load, count(*) as row_count
+            from (select {{ resequencer.load_number(loaded_at) }} as load from {{ relation }})
+            group by load
+        )
     {%- endset -%}
-    {%- for row in run_query(query).rows -%}{%- do return(fromjson(row[0])) -%}{%- endfor -%}
-    {%- do return({}) -%}
+    {%- do return(fromjson(run_query(query).rows[0][0])) -%}
 {%- endmacro %}

@@ -33,7 +33,7 @@
     {%- endset -%}
     select
         filter(truncates, (one, at) -> one.sort_key is not null or array_position(groups, groups[at]) = at + 1) as truncates,
-        lowest_bucket
+        last_bucket
     from ({{ truncates }})
     lateral view explode(array(transform(truncates.scope, name -> {{ group_of_name }}))) grouped as groups
     lateral view explode(array(filter(truncates.scope, (name, at) -> array_position(groups, groups[at]) = at + 1))) examples as names

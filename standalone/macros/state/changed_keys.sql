@@ -3,7 +3,7 @@
         Each row has either the struct `change` or the struct `stored`. Only the rows of changed keys are shuffled.
         Keys are hashed into a limited number of slots for that, because a list of slots can be broadcast and a list of keys cannot.
     -#}
-    {%- set slot_count = [[previous_run.row_count * 16, 4096] | max, resequencer.bucket_count()] | min -%}
+    {%- set slot_count = [[previous_run.key_count * 16, 4096] | max, resequencer.bucket_count()] | min -%}
     {%- set changes_all = previous_run.upgrade.has_only_old_rows and not spec.is_history -%}
     {%- set rewrites_unchanged = spec.truncated_when or changes_all or previous_run.cursor.has_passed_loads -%}
     with _input_and_stored as (

@@ -15,8 +15,14 @@
     {%- set is_null = {} -%}
     {%- for part in spec.order_by -%}{%- do is_null.update({part: 'isnull(' ~ part ~ ')'}) -%}{%- endfor -%}
     {%- set query -%}
-        select {{ resequencer.names_where(is_null) }}[0]
-        from {{ rows }} and ({{ spec.deleted_when }}) and ({{ is_null.values() | join(' or ') }})
+        select null_parts[0]
+        from (
+            select
+                {{ resequencer.names_where(is_null) }} as null_parts,
+                ({{ spec.deleted_when }}) and ({{ is_null.values() | join(' or ') }}) as is_unordered
+            from {{ rows }}
+        )
+        where is_unordered
         limit 1
     {%- endset -%}
     {%- for row in run_query(query).rows -%}

@@ -110,7 +110,9 @@
           _last_load   the newest load that the run had read for this key, or else its cursor
     -#}
     {%- set order_types = [] -%}
-    {%- for field in feed.order_values.values() -%}{%- do order_types.append('typeof(extra.' ~ field ~ ')') -%}{%- endfor -%}
+    {%- for sql, field in resequencer.order_values(spec, feed) -%}
+        {%- do order_types.append('typeof(extra.' ~ field ~ ')') -%}
+    {%- endfor -%}
     {%- set last_run = {
         'input_config_hash': resequencer.input_config_hash(spec, feed),
         'order_types': 'cast(array(' ~ order_types | join(', ') ~ ') as array<string>)',

@@ -4,7 +4,7 @@
           is_incremental   whether the result has the columns for the next run. That is also true in a first run
           exists           whether there is a stored table to continue
           types            its columns as {name: type}
-          row_count        its number of rows
+          key_count        its number of keys
           lowest_bucket    the lowest bucket of its keys, if the run needs that
           truncates        its truncates, as JSON arrays
           order_types      the types of its order values
@@ -25,6 +25,10 @@
     {%- set equal_runs = runs | selectattr('input_config_hash', 'eq', resequencer.input_config_hash(spec, feed)) | list -%}
     {#- Release 0.6.0 could store a load time of the future, so its cursor counts only until there is a newer one. -#}
     {%- set trusted_runs = equal_runs | rejectattr('order_types', 'none') | list or equal_runs -%}
+    {#- That release has not stored its first load either. The oldest stored one serves, so that the old loads need not be read. -#}
+    {%- for run in trusted_runs if run.first_load is none and run.load is not none -%}
+        {%- do run.update({'first_load': trusted_runs | map(attribute='oldest_load') | reject('none') | min}) -%}
+    {%- endfor -%}
     {%- set cursor = resequencer.load_cursor(feed.relation, spec.loaded_at, spec.lookback, trusted_runs, feed.follows_all_loads) -%}
     {#- The tied versions of a history may differ only in their load time, and a merge cannot make them one. -#}
     {%- set has_such_ties = spec.is_history and runs | selectattr('has_ties') | rejectattr('ignores_load') | list -%}
@@ -34,10 +38,10 @@
         'is_incremental': resequencer.is_incremental_model() or resequencer.is_incremental_run(),
         'exists': exists,
         'types': types,
-        'row_count': runs | sum(attribute='row_count'),
+        'key_count': runs | sum(attribute='key_count'),
         'lowest_bucket': (runs | map(attribute='lowest_bucket') | reject('none') | sort + [none]) | first,
         'truncates': runs | map(attribute='truncates') | select | unique(case_sensitive=true) | list,
-        'order_types': resequencer._stored_order_types(runs, feed, types),
+        'order_types': resequencer._stored_order_types(runs, resequencer.order_values(spec, feed), types),
         'cursor': cursor,
         'unread_filter': 'false' if exists and resequencer.is_partial_run() else cursor.unread_filter,
         'ignores_load': ignores_load,
@@ -67,13 +71,14 @@
             string({{ resequencer.stored_column('_last_run', types) }}) as last_run,
             int({{ resequencer.stored_column('_definition', types) }}) as definition,
             bigint(max({{ resequencer.stored_column('_last_load', types) }})) as load,
+            bigint(min({{ resequencer.stored_column('_last_load', types) }})) as oldest_load,
             boolean(max({{ resequencer.stored_column('is_tied', types) }})) as has_ties,
             {%- if spec.truncated_when or feed.follows_all_loads %}
             min({{ resequencer.bucket_of(resequencer.struct_of(resequencer.named_columns(spec.key))) }}) as lowest_bucket,
             {%- else %}
             null as lowest_bucket,
             {%- endif %}
-            count(*) as row_count
+            {% if spec.is_history %}count_if(is_current){% else %}count(*){% endif %} as key_count
         ), map('ignoreNullFields', 'false'))
         from {{ this }}
         group by string({{ resequencer.stored_column('_last_run', types) }}), int({{ resequencer.stored_column('_definition', types) }})
@@ -88,11 +93,11 @@
     {%- do return(runs) -%}
 {%- endmacro %}
 
-{% macro _stored_order_types(runs, feed, types) -%}
+{% macro _stored_order_types(runs, order_values, types) -%}
     {%- for run in runs if run.order_types is not none -%}{%- do return(run.order_types) -%}{%- endfor -%}
-    {%- if feed.order_values and '_remembered' in types and resequencer.is_building() -%}
+    {%- if order_values and '_remembered' in types and resequencer.is_building() -%}
         {%- for row in run_query('select left(_remembered, 10000) from ' ~ this ~ " where _remembered <> '[]' limit 1").rows -%}
-            {%- do return(resequencer.order_types_in_json(row[0], feed.order_values)) -%}
+            {%- do return(resequencer.order_types_in_json(row[0], order_values)) -%}
         {%- endfor -%}
     {%- endif -%}
     {%- do return([]) -%}

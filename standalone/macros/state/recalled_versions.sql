@@ -7,27 +7,26 @@
     {%- set example = {'is_deleted': 'true', 'payload_hash': '0L', 'kept': "array('')", 'supplies': "array('')"} -%}
     {%- for name in resequencer.version_facts() -%}{%- do example.update({name: 'change.' ~ name}) -%}{%- endfor -%}
     {%- if has_payloads -%}
-        {%- do example.update({'payload': 'change.payload', 'diagnostics': 'change.diagnostics'}) -%}
+        {%- do example.update({'payload': 'payload', 'diagnostics': 'change.diagnostics'}) -%}
     {%- endif -%}
     {%- if spec.track -%}
-        {%- do example.update({'differs': 'change.payload', 'nulls': "array('')"}) -%}
+        {%- do example.update({'differs': 'payload', 'nulls': "array('')"}) -%}
         {%- for name in ['schema_hash', 'payload_hash'] -%}
             {%- do remembered.update({name: 'last(' ~ remembered[name] ~ ', true) over backwards'}) -%}
         {%- endfor -%}
     {%- endif -%}
     {%- set versions = resequencer.from_exact_json('stored.remembered', 'array(' ~ resequencer.with_stored_keys(keys, example) ~ ')') -%}
 
-    with _unpacked as (
-
+    {%- set unpacked %}
         -- One row per change, and per remembered version. `one` is null for a change. A stored row lends its values to its versions.
-        select
-            bucket, row_key, key_summary, is_stored, change, stored, one, position,
-            if(is_stored, {{ resequencer._payload_of_stored_row(spec, previous_run.types, schema) }}, change.payload) as payload
-        from _changed_keys
+        select bucket, row_key, key_summary, is_stored, change, stored, payload, one, position
+        from (
+            select *, if(is_stored, {{ resequencer._payload_of_stored_row(spec, previous_run.types, schema) }}, change.payload) as payload
+            from _changed_keys
+        )
         lateral view outer posexplode({{ versions }}) remembered as position, one
         where not is_stored or one is not null
-
-    )
+    {%- endset %}
 
     select
         bucket, row_key, key_summary, is_stored,
@@ -41,7 +40,7 @@
             as has_values_of_row,
         coalesce({% if has_payloads %}{{ remembered.diagnostics }}, {% endif %}stored.diagnostics, change.diagnostics) as diagnostics,
         {{ resequencer._payload_of_version(spec, remembered, has_payloads, previous_run.types) }} as payload
-    from _unpacked
+    from ({{ unpacked }})
     {%- if spec.track %}
     window backwards as (partition by bucket, row_key, stored.version_number order by position desc rows unbounded preceding)
     {%- endif %}

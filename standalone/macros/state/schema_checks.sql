@@ -13,11 +13,13 @@
     {#- Without names, Spark itself reports a lost column, because its check refers to it. -#}
     {%- set columns = spec.columns or (of_input and resequencer.named_columns(of_input)) or {} -%}
     {%- do resequencer.check_lost_columns(of_input, types, columns) -%}
+    {%- set checks = resequencer.column_checks(columns, types, passes_json=not spec.columns) -%}
     {%- if spec.is_history -%}
-        {%- set columns = dict(columns, valid_from=spec.changed_at or spec.order_by[0]) -%}
+        {%- set valid_from = spec.changed_at or spec.order_by[0] -%}
+        {%- do checks.extend(resequencer.column_checks({'valid_from': valid_from, 'valid_to': valid_from}, types)) -%}
     {%- endif -%}
+    {%- set checks = resequencer._order_checks(spec, feed, previous_run) + checks -%}
 
-    {%- set checks = resequencer._order_checks(feed, previous_run) + resequencer.column_checks(columns, types) -%}
     {%- set input_types = feed.input_types(feed, checks | map(attribute='sql') | unique(case_sensitive=true) | list) -%}
     {%- set same_types = [] -%}
     {%- for name, sql in spec.columns.items() if sql in input_types and input_types[sql] == types.get(name) -%}
@@ -44,27 +46,41 @@
     {%- endif %}
 {%- endmacro %}
 
-{% macro _order_checks(feed, previous_run) -%}
-    {#- The order values are stored as JSON. Another kind of type would read that wrongly, such as milliseconds as seconds. -#}
+{% macro order_values(spec, feed) -%}
+    {#- The remembered values whose types `_last_run` records, as pairs of SQL over the input and over a version. -#}
+    {%- set values = feed.order_values.items() | list -%}
+    {%- if spec.is_history and spec.changed_at -%}{%- do values.append([spec.changed_at, 'valid_from']) -%}{%- endif -%}
+    {%- do return(values) -%}
+{%- endmacro %}
+
+{% macro _order_checks(spec, feed, previous_run) -%}
+    {#- These values are stored as JSON. Another kind of type would read that wrongly, such as milliseconds as seconds. -#}
     {%- set checks = [] -%}
-    {%- for sql, stored in zip(feed.order_values, previous_run.order_types or []) if stored not in [none, 'void'] -%}
+    {%- for value, stored in zip(resequencer.order_values(spec, feed), previous_run.order_types) if stored not in [none, 'void'] -%}
         {%- do checks.append({
-            'sql': sql, 'stored': stored, 'fits': resequencer._is_of_same_kind, 'name': 'The order value ' ~ sql,
+            'sql': value[0], 'stored': stored, 'fits': resequencer._can_read_json_of, 'name': 'The order value ' ~ value[0],
             'fix': 'convert it back in the input, as docs/schema-changes.md shows.',
         }) -%}
     {%- endfor -%}
     {%- do return(checks) -%}
 {%- endmacro %}
 
-{% macro _is_of_same_kind(type, stored) -%}
-    {#- `stored` may name several types, as in "date or string". -#}
+{% macro _can_read_json_of(type, stored) -%}
+    {#- `stored` may name several types, as in "date or string". A number must keep its decimal places. -#}
     {%- set kinds = ["'void'"] -%}
     {%- for one in stored.split(' or ') -%}{%- do kinds.append(resequencer._kind_of(resequencer.sql_text(one))) -%}{%- endfor -%}
-    ({{ resequencer._kind_of(type) }} in ({{ kinds | join(', ') }}))
+    (
+        {{ resequencer._kind_of(type) }} in ({{ kinds | join(', ') }})
+        and {{ resequencer._decimal_places(type) }} >= {{ resequencer._decimal_places(resequencer.sql_text(stored)) }}
+    )
 {%- endmacro %}
 
 {% macro _kind_of(type) -%}
     regexp_replace(
-        regexp_replace({{ type }}, '(tiny|small|big)?int|decimal[(].*?[)]|float|double', 'number'), '_ntz| collate [A-Za-z0-9_.]+', ''
+        regexp_replace({{ type }}, '(tiny|small|big)?int|decimal[(].*?[)]|float|double', 'number'), ' collate [A-Za-z0-9_.]+', ''
     )
+{%- endmacro %}
+
+{% macro _decimal_places(type) -%}
+    if({{ type }} in ('float', 'double', 'void'), 99, nvl(try_cast(regexp_extract({{ type }}, '^decimal.*,([0-9]+)') as int), 0))
 {%- endmacro %}

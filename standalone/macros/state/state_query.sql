@@ -1,6 +1,6 @@
 {% macro state_query(spec, feed, previous_run, schema) -%}
     {#-
-        latest_state or state_history of a relation, from the input to the result. Each stage has a file of its name.
+        latest_state or state_history of a relation, from the input to the result. stored_format.sql has all that a model stores.
           spec          the arguments and the columns (spec.sql)
           feed          how to read the input: plain rows or Debezium's events (feed.sql)
           previous_run  what an incremental model has stored (previous_run.sql)
@@ -63,7 +63,7 @@
         select * from {{ resequencer.lateral_subquery(resequencer.states_of_versions(
             '_distinct_versions', spec.truncated_when and '_truncates', spec,
             is_ended=resequencer.is_ended_by_truncate(feed), has_unreliable_times=feed.has_unreliable_times,
-            passes_truncates=resequencer.stores_truncates()
+            passes_truncates='bucket <= last_bucket'
         )) }}
 
     )

@@ -13,24 +13,23 @@
         `truncates` is none, or names a CTE of one row. Its array `truncates` has the sort_key and valid_from of each truncate.
         `is_ended` is SQL for whether the truncate `one` ends a version.
         `passes_truncates` is SQL for whether a key's newest state gets that array.
+        The steps are blocks, because lateral_subquery allows no CTE.
     -#}
     {%- set in_order -%}
         window in_order as (partition by bucket, row_key order by {{ order }}, {% if truncates %}is_sent, {% endif %}tie)
     {%- endset -%}
     {%- set kept = resequencer._kept_values(spec) -%}
-    with _compared_versions as (
 
+    {%- set compared_versions %}
         select
             bucket, row_key, sort_key, tie, payload, is_deleted, clears, valid_from, extra,
             lead(sort_key) over in_order as next_sort_key,
             (lag(sort_key) over in_order = sort_key or lead(sort_key) over in_order = sort_key) is true as is_tied
         from {{ versions }}
         window in_order as (partition by bucket, row_key order by {{ order }}, tie)
+    {%- endset %}
 
-    ),
-
-    _with_truncates as (
-
+    {%- set with_truncates %}
         {% if truncates -%}
         -- A version is followed by a delete if a truncate comes before the key's next version. That delete is not `is_sent`.
         select
@@ -49,38 +48,29 @@
                 if(is_copy, array_min(filter(
                     truncates, one -> if(is_deleted or one.sort_key > next_sort_key, false, {{ is_ended }})
                 )), null) as ended_by
-            from _compared_versions
+            from ({{ compared_versions }})
             cross join (select *, explode(array(false, true)) as is_copy from {{ truncates }})
         )
         where not is_copy or ended_by is not null
         {%- else -%}
-        select *, true as is_sent from _compared_versions
+        select *, true as is_sent from ({{ compared_versions }})
         {%- endif %}
+    {%- endset %}
 
-    ),
-
-    _with_kept_values as (
-
+    {%- set with_kept_values %}
         -- For a third column that can keep its value, `_3` has the sent value in an array, and `_3k` the newest one since a delete.
         select *{% for alias in kept.sent %}, last(if(clears, array(), {{ alias }}), true) over in_order as {{ alias }}k{% endfor %}
-        from (select *{% for alias in kept.sent %}, {{ kept.sent[alias] }} as {{ alias }}{% endfor %} from _with_truncates)
+        from (select *{% for alias in kept.sent %}, {{ kept.sent[alias] }} as {{ alias }}{% endfor %} from ({{ with_truncates }}))
         {{ in_order }}
+    {%- endset %}
 
-    ),
-
-    _with_state as (
-
+    {%- set with_state %}
         select
             *,
             {% if kept.state %}{{ resequencer.struct_of(kept.state) }}{% else %}payload{% endif %} as state,
             if(is_deleted, array(), {{ resequencer.names_where(kept.unknown) }}) as unknown_columns
-        from _with_kept_values
-
-    )
-    {%- if spec.track %},
-
-    {{ resequencer.tracked_periods('_with_state', spec, in_order) }}
-    {%- endif %}
+        from ({{ with_kept_values }})
+    {%- endset %}
 
     select
         *,
@@ -94,7 +84,11 @@
         {%- endif %}
         lead(false, 1, true) over in_order as is_current,
         row_number() over in_order as version_number
-    from {% if spec.track %}_tracked_periods{% else %}(select *, valid_from as starts from _with_state){% endif %}
+    {%- if spec.track %}
+    from ({{ resequencer.tracked_periods(with_state, spec, in_order) }})
+    {%- else %}
+    from (select *, valid_from as starts from ({{ with_state }}))
+    {%- endif %}
     {{ in_order }}
 {%- endmacro %}
 

@@ -86,10 +86,10 @@
 {% macro order_types_in_json(remembered, order_values) -%}
     {#- Release 0.6.0 has stored no types of the order values. These are the types that one value of `_remembered` allows. -#}
     {%- set day, types = '"[0-9]{4}-[0-9]{2}-[0-9]{2}', [] -%}
-    {%- for field in order_values.values() -%}
+    {%- for sql, field in order_values -%}
         {%- set found = [] -%}
         {%- for pattern, type in {
-            '-?[0-9]': 'number', day ~ '"': 'date or string', day ~ ' [0-9:]{8}[.][0-9]{6}"': 'timestamp or string',
+            '-?[0-9]': 'number', day ~ '"': 'date or string', day ~ ' [0-9:]{8}[.][0-9]{6}"': 'timestamp or timestamp_ntz or string',
             '"(?!NaN|-?Infinity)': 'string or binary',
         }.items() if modules.re.search('"' ~ field.split('.') | last ~ '":' ~ pattern, remembered) -%}
             {%- do found.append(type) -%}
@@ -207,8 +207,10 @@
 
 {% macro change_checksum(spec, feed) -%}
     {#- SQL over unread_changes. `_checksum` is the sum of this over the rows of a key that one run has read. -#}
+    {#- A load in the future counts as null. Its key therefore changes when that time has come, and then moves the cursor. -#}
     shiftright(xxhash64(
-        row_checksum, is_deleted, string(valid_from), load, schema_hash, {{ resequencer.input_config_hash(spec, feed) }}
+        row_checksum, is_deleted, string(valid_from), {{ resequencer.load_for_cursor('load', 'load_type') }}, schema_hash,
+        {{ resequencer.input_config_hash(spec, feed) }}
     ), 28)
 {%- endmacro %}
 

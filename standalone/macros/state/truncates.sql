@@ -13,9 +13,12 @@
             select
                 collect_set({{ resequencer._truncate_of_change(previous_run) }}) as truncates,
                 {%- if previous_run.is_incremental and previous_run.lowest_bucket is none %}
-                min(if(is_truncate, null, {{ resequencer.bucket_of('row_key') }})) as lowest_bucket
+                {%- set bucket = 'if(is_truncate, null, ' ~ resequencer.bucket_of('row_key') ~ ')' %}
+                {{ resequencer._last_needed_bucket('min(' ~ bucket ~ ')', 'approx_count_distinct(' ~ bucket ~ ')') }} as last_bucket
+                {%- elif previous_run.is_incremental %}
+                {{ resequencer._last_needed_bucket(previous_run.lowest_bucket, previous_run.key_count) }} as last_bucket
                 {%- else %}
-                bigint({{ previous_run.lowest_bucket | tojson }}) as lowest_bucket
+                0L as last_bucket
                 {%- endif %}
             from _changes
             where is_truncate or scope is not null
@@ -27,7 +30,7 @@
 
             select
                 array_distinct(known || filter(truncates, one -> {{ resequencer._is_new('one', 'known', spec) }})) as truncates,
-                lowest_bucket
+                last_bucket
             from (select *, {{ resequencer._stored_truncates('truncates[0]', previous_run) }} as known from _read_truncates)
 
         )
@@ -37,7 +40,7 @@
             sort_array(filter(truncates, one -> {{ spec.is_history | lower }} or not exists(
                 real, other -> other.scope = one.scope and array(other.sort_key) > array(one.sort_key)
             ))) as truncates,
-            lowest_bucket
+            greatest(last_bucket, {{ 4 * resequencer.bucket_count() }} div greatest(size(array_distinct(real.scope)), 1)) as last_bucket
         from _stored_and_new_truncates
         lateral view explode(array(filter(truncates, one -> one.sort_key is not null))) placed as real
         {%- else %}
@@ -48,12 +51,12 @@
     {{ feed.with_checked_scopes(truncates, feed) }}
 {%- endmacro %}
 
-{% macro stores_truncates() -%}
+{% macro _last_needed_bucket(lowest_bucket, key_count) -%}
     {#-
-        SQL over a key's newest version and `_truncates`: whether its row stores the truncates. A run reads them from all rows.
-        A long list is stored in so few rows that each has four truncates on average. The lowest bucket always has it.
+        A run reads the truncates from all rows, so only the keys up to `last_bucket` store them. Those are all keys, unless more than four
+        tables were truncated. About 16 keys always have them, so that erasing a key loses none.
     -#}
-    bucket <= greatest(nvl(lowest_bucket, bucket), {{ 4 * resequencer.bucket_count() }} div greatest(size(truncates), 1))
+    greatest({{ lowest_bucket }}, {{ 16 * resequencer.bucket_count() }} div greatest({{ key_count }}, 1))
 {%- endmacro %}
 
 {% macro is_new_truncate(spec, previous_run) -%}
