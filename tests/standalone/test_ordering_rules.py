@@ -8,15 +8,8 @@ from tests.oracle.contract import Arrival, Ruleset, Run
 from tests.oracle.simulator import simulate
 from tests.support.manual import blocks, read
 from tests.support.outside import SHARED, needs_outside_data
-from tests.support.plain_sequences import ARGUMENTS, CLOCK, COLUMNS, RULES, draw_events
+from tests.support.plain_sequences import ARGUMENTS, CLOCK, COLUMNS, RULES, SHOWN, draw_events, tables_of
 from tests.support.user_project import call
-
-SHOWN = {
-    "resequence": "place, verdict, reason, unix_seconds(settled_at), release_position",
-    "missing_numbers": "id, range_start, range_end, status",
-    "sequence_status": "id, next_expected, released_count, pending_count, bypass_count, failure_count,"
-    " missing_count, last_number, is_complete, unix_seconds(closed_at)",
-}
 
 
 def by_the_oracle(rule, events):
@@ -27,17 +20,8 @@ def by_the_oracle(rule, events):
         sent = list(group)
         arrivals = tuple(Arrival(str(one.place), one.n, one.second, None, *one[4:]) for one in sent)
         final = simulate(ruleset, [Run(CLOCK, arrivals)]).final
-        for event, one in zip(sent, final.verdicts, strict=True):
-            row = (event.place, one.outcome, one.reason, one.event_time_us, one.release_position)
-            tables["resequence"].append(row)
-        gaps = [(name, gap.range_start, gap.range_end, gap.status) for gap in final.missing_ranges]
-        tables["missing_numbers"] += gaps
-        counts = Counter(one.outcome for one in final.verdicts)
-        tables["sequence_status"].append((
-            name, final.next_expected, *(counts[one] for one in ("released", "pending", "bypass", "failure")),
-            sum(end - start + 1 for _, start, end, _ in gaps), final.last_number,
-            not gaps and None not in (final.last_number, final.next_expected), final.closed_at_us,
-        ))  # fmt: skip
+        for macro, rows in tables_of(name, sent, final, ruleset.start).items():
+            tables[macro] += rows
     return tables
 
 
@@ -119,6 +103,59 @@ def test_gaps_need_no_time(user):
         [(1, 4, "open"), (7, 8, "open")],
         [(7, 2, 1, 1, 0, 2, None, False, None)],
     ]
+
+
+def test_an_expected_end_and_a_total_show_missing_numbers(user):
+    rows = "('early', 0, false), ('whole', 1, false), ('whole', 2, false), ('whole', 3, true), ('headless', 2, false), ('headless', 3, true), (null, 1, false)"
+    parts = {"sequence": "id", "number": "n"}
+    to_end, by_total, of_nothing, status = (
+        user.rows(
+            f"with parts (id, n, is_last) as (values {rows}), nothing as (select * from parts limit 0) {query} order by 1, 2"
+        )
+        for query in user.compiled(
+            call("missing_numbers", "'parts'", **parts, end="2 + 2"),
+            call("missing_numbers", "'parts'", **parts, total=3),
+            call("missing_numbers", "'nothing'", number="n", end=5),
+            call("sequence_status", "'parts'", **parts, start="auto", total=3, is_last="is_last"),
+        )
+    )
+    assert [row[:3] for row in to_end] == [
+        ("early", 1, 4),
+        ("headless", 1, 1),
+        ("headless", 4, 4),
+        ("whole", 4, 4),
+    ]
+    assert [row[:3] for row in by_total] == [("early", 1, 3), ("headless", 1, 1)]
+    assert of_nothing == [(1, 5, "open")]
+    assert [row.id for row in status if row.is_complete] == ["whole"]
+
+
+def test_the_manual_finds_missing_days_hours_and_counters(user):
+    inputs = {
+        "daily_totals": "select date '2026-01-01' + n as day from values (0), (1), (4), (29) as days (n)",
+        "readings": "select 'a' as meter, timestamp '2026-01-01 00:10:00Z' + make_dt_interval(0, n) as read_at from values (0), (3) as hours (n)",
+        "uplinks": "select 'd' as device, counter, timestamp_seconds(at) as received_at from (select posexplode(sequence(1, 30) || array(2, 1, 5)) as (at, counter))",
+    }
+    found = []
+    for model, (name, rows) in zip(
+        blocks(read("docs/resequence.md"), "sql")[1:], inputs.items(), strict=False
+    ):
+        table = f"{user.schema}.{name}"
+        user.rows(f"create table {table} using parquet as {rows}")
+        (query,) = user.compiled(
+            model.replace(f"{{{{ ref('{name}') }}}}", table).replace(f"ref('{name}')", repr(table))
+        )
+        found.append(sorted(map(tuple, user.spark.sql(query).selectExpr("string(struct(*))").collect())))
+    assert found[0] == [
+        ("{2026-01-03, 2026-01-04}",),
+        ("{2026-01-06, 2026-01-29}",),
+        ("{2026-01-31, 2026-01-31}",),
+    ]
+    assert len(found[1]) == 1
+    assert found[1][0][0].endswith(", 2}")
+    assert found[2] == [("{d, 1, 3, 4, open}",)]
+    with pytest.raises(Exception, match=r"such as unix_date\(date\(day\)\)"):
+        user.rows(*user.compiled(call("missing_numbers", f"'{user.schema}.daily_totals'", number="day")))
 
 
 def test_a_gap_report_of_a_cte_without_valid_rows_stops(user):

@@ -1,6 +1,7 @@
 """Seeded random sequences for the macros of `standalone/`. Times are seconds since 1970."""
 
 import random
+from collections import Counter
 from typing import NamedTuple
 
 RULES = {
@@ -20,6 +21,12 @@ ARGUMENTS = {
     "arrived_at": "timestamp_seconds(second)",
     "tiebreak": "place",
     "as_of": f"1970-01-01T00:00:{CLOCK}Z",
+}
+SHOWN = {
+    "resequence": "place, verdict, reason, unix_seconds(settled_at), release_position",
+    "missing_numbers": "id, range_start, range_end, status",
+    "sequence_status": "id, next_expected, released_count, pending_count, bypass_count, failure_count,"
+    " missing_count, last_number, is_complete, unix_seconds(closed_at)",
 }
 
 
@@ -46,3 +53,33 @@ def draw_events(rule, count):
             second = begin + n // 2 + draw.randrange(spread)
             events.append(Event(len(events), f"s{sequence}", n, second, is_last, total))
     return events
+
+
+def tables_of(name, events, snapshot, start):
+    """The oracle's snapshot of one sequence, in the columns of SHOWN. The events are in the order of landing."""
+    verdicts = list(zip((Event(*one[:6]) for one in events), snapshot.verdicts, strict=True))
+    gaps = [(name, gap.range_start, gap.range_end, gap.status) for gap in snapshot.missing_ranges]
+    counts = Counter(one.outcome for one in snapshot.verdicts)
+    is_complete = not gaps and None not in (snapshot.last_number, snapshot.next_expected)
+    if is_complete and start == "auto":
+        is_complete = has_announced_parts(verdicts, snapshot.last_number)
+    return {
+        "resequence": [
+            (event.place, one.outcome, one.reason, one.event_time_us, one.release_position) for event, one in verdicts
+        ],
+        "missing_numbers": gaps,
+        "sequence_status": [(
+            name, snapshot.next_expected, *(counts[one] for one in ("released", "pending", "bypass", "failure")),
+            sum(end - start + 1 for _, start, end, _ in gaps), snapshot.last_number, is_complete, snapshot.closed_at_us,
+        )],
+    }  # fmt: skip
+
+
+def has_announced_parts(verdicts, last_number):
+    """Whether as many numbers have arrived as any valid row up to the last number has announced."""
+    valid = [
+        event
+        for event, one in verdicts
+        if event.n <= last_number and one.outcome != "failure" and one.reason != "after_clock"
+    ]
+    return len({event.n for event in valid}) >= max((event.total or 0 for event in valid), default=0)
