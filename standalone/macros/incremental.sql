@@ -35,7 +35,7 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro check_merge_config(key, added_columns, user_columns=none) -%}
+{% macro check_merge_config(key, added_columns, user_columns=none, safe_predicates=[]) -%}
     {#-
         Stops an incremental model unless it merges by `key`, and updates the columns that the macro adds.
         `user_columns` has the other columns of the macro's result, if they are known.
@@ -50,7 +50,7 @@
     {%- endif -%}
 
     {%- do resequencer._check_skipped_columns(key, added_columns, user_columns) -%}
-    {%- if resequencer.hides_stored_rows(key) and resequencer.is_building() -%}
+    {%- if resequencer.hides_stored_rows(key, safe_predicates) and resequencer.is_building() -%}
         {%- do resequencer.warn_of_input(
             'The config incremental_predicates is safe only if it holds for every stored row that a run can change.'
             ~ ' Otherwise the merge stores that row twice.'
@@ -71,10 +71,11 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro hides_stored_rows(key) -%}
-    {#- Whether a predicate of the merge does more than repeat the comparison of a key column. -#}
+{% macro hides_stored_rows(key, safe_predicates=[]) -%}
+    {#- Whether a predicate of the merge does more than repeat the comparison of a key column, and is not known to be safe. -#}
     {%- set predicates = resequencer._configured_list('incremental_predicates') + resequencer._configured_list('predicates') -%}
-    {%- for predicate in resequencer._plain_names(predicates) -%}
+    {%- set safe = resequencer._plain_names(safe_predicates) | map('replace', ' ', '') | list -%}
+    {%- for predicate in resequencer._plain_names(predicates) if predicate | replace(' ', '') not in safe -%}
         {%- set sides = modules.re.findall('^dbt_internal_\\w+[.](\\w+) *(?:=|<=>) *dbt_internal_\\w+[.](\\w+)$', predicate) -%}
         {%- if not (sides and sides[0][0] == sides[0][1] and sides[0][0] in resequencer._plain_names(key)) -%}
             {%- do return(true) -%}

@@ -4,13 +4,17 @@
 {%- endmacro %}
 
 {% macro from_exact_json(text, example) -%}
+    {{ resequencer.from_json_as(text, 'typeof(' ~ example ~ ')') }}
+{%- endmacro %}
+
+{% macro from_json_as(text, type) -%}
     {#-
-        Reads exact_json into the type of `example`. Fields are matched by name, so the type may have gained or lost some.
+        Reads exact_json into a type, given as SQL for its text. Fields are matched by name, so the type may have gained or lost some.
         Spark prints the names in a type without quotes, and reads the keys of a map only as text.
     -#}
     from_json(
         {{ text }},
-        regexp_replace(regexp_replace(typeof({{ example }}), '([<,])([^<>,:]+):', '$1`$2`:'), 'map<[a-z_]+([(].*?[)])?,', 'map<string,'),
+        regexp_replace(regexp_replace({{ type }}, '([<,])([^<>,:]+):', '$1`$2`:'), 'map<[a-z_]+([(].*?[)])?,', 'map<string,'),
         map('mode', 'FAILFAST', {{ resequencer._json_time_options() }})
     )
 {%- endmacro %}

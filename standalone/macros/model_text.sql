@@ -6,11 +6,18 @@
     {%- do return(modules.re.findall('\\w+', resequencer._model_code())) -%}
 {%- endmacro %}
 
-{% macro model_lists_columns() -%}
+{% macro model_lists_columns(internal_column='_remembered') -%}
     {#- Whether a select around the macro names its columns, and so may rename or convert them. -#}
-    {%- set listed = '(?:[*]\\s*except|\\b_remembered)\\b' -%}
+    {%- set listed = '(?:[*]\\s*except|\\b' ~ internal_column ~ ')\\b' -%}
     {%- set before_call = listed ~ '(?:(?!\\bfrom\\b).)*from[\\s(]*[{][{][-\\s]*resequencer' -%}
     {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer._model_code()) is not none) -%}
+{%- endmacro %}
+
+{% macro model_filters_rows() -%}
+    {#- Whether a clause that can drop or repeat rows follows the call of resequence. -#}
+    {%- set after_call = modules.re.findall('(?s)resequencer[.]resequence\\b.*?[}][}](.*)', resequencer._model_code()) | join -%}
+    {%- set sql = modules.re.sub("(?s)'[^']*'|[{][{].*?[}][}]", '', after_call) -%}
+    {%- do return(modules.re.search('(?i)\\b(where|having|qualify|limit|join|distinct|group by)\\b', sql) is not none) -%}
 {%- endmacro %}
 
 {% macro model_is_bare_call() -%}

@@ -7,9 +7,16 @@
       name, fix  the words of the error
 -#}
 
-{% macro column_checks(columns, stored_types, passes_json=false) -%}
-    {#- The checks of the columns {name: SQL} that the model stores. With `passes_json`, stored values are read into the input's types. -#}
-    {%- set fits = resequencer._fits_through_json if passes_json else resequencer._fits_stored_column -%}
+{% macro column_checks(columns, stored_types, read_back='by_name') -%}
+    {#-
+        The checks of the columns {name: SQL} that the model stores. `read_back` says how the caller reads stored values:
+          by_position  as they are
+          by_name      the same, but it matches the fields of a struct by name
+          as_json      all through JSON, into the input's types
+    -#}
+    {%- set fits = {
+        'by_position': resequencer._fits_by_position, 'by_name': resequencer._fits_by_name, 'as_json': resequencer._fits_as_json,
+    }[read_back] -%}
     {%- set checks = [] -%}
     {#- dbt compares the types itself with sync_all_columns. An outer select may convert them. -#}
     {%- if config.get('on_schema_change') == 'sync_all_columns' or resequencer.model_lists_columns() -%}{%- do return([]) -%}{%- endif -%}
@@ -46,6 +53,20 @@
     {%- endfor %}
 {%- endmacro %}
 
+{% macro stop_at_gained_columns(names, fix) -%}
+    {#- A further such branch. If the stored names stand in for those of a CTE, dbt's on_schema_change cannot see a new column. -#}
+    {%- if config.get('on_schema_change', 'ignore') != 'ignore' and resequencer.model_is_bare_call() -%}
+        {%- set gained -%}
+            array_except(
+                json_object_keys(lower(to_json({{ resequencer.from_exact_json("'{}'", 'struct(*)') }}, map('ignoreNullFields', 'false')))),
+                array({{ resequencer.text_literals(names | map('lower') | list) }})
+            )
+        {%- endset -%}
+        when size({{ gained }}) > 0
+            then raise_error('The input has the new column ' || array_join({{ gained }}, ', ') || '. Fix: {{ fix }}')
+    {%- endif -%}
+{%- endmacro %}
+
 {% macro stored_input_columns(stored_types, added_columns, first_added, anchors) -%}
     {#-
         The stored columns that have surely come from the input. A select around the macro may add columns of its own.
@@ -80,17 +101,27 @@
     || {{ resequencer.sql_text(', but ' ~ model.name ~ ' stores ' ~ check.stored ~ '. Fix: ' ~ check.fix) }}
 {%- endmacro %}
 
-{% macro _fits_through_json(type, stored) -%}
+{% macro _fits_as_json(type, stored) -%}
     {#- An untyped null would lose the stored values, and a narrower fraction would round them. -#}
     {%- if modules.re.match('decimal|double', stored) -%}
         ({{ type }} = {{ resequencer.sql_text(stored) }})
     {%- else -%}
-        ({{ type }} <> 'void' and {{ resequencer._fits_stored_column(type, stored) }})
+        ({{ type }} <> 'void' and {{ resequencer._fits_by_name(type, stored) }})
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _fits_stored_column(type, stored) -%}
-    {#- A narrower number fits, and so does a struct with its fields in another order, unless JSON would change its values. -#}
+{% macro _fits_by_name(type, stored) -%}
+    {#- JSON matches the fields of a struct by name, so their order may differ. That is impossible if JSON would change the values. -#}
+    {%- if 'struct<' in stored and not resequencer.is_changed_by_json(stored) -%}
+        {%- set given, wanted = resequencer._plain_type(type, stored), resequencer._plain_type(resequencer.sql_text(stored), stored) -%}
+        ({{ type }} = 'void' or sort_array(split({{ given }}, '[<>,]')) = sort_array(split({{ wanted }}, '[<>,]')))
+    {%- else -%}
+        {{ resequencer._fits_by_position(type, stored) }}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _fits_by_position(type, stored) -%}
+    {#- The same type fits, and so does a narrower number. -#}
     {%- set narrower = {
         'smallint': ['tinyint'], 'int': ['tinyint', 'smallint'], 'bigint': ['tinyint', 'smallint', 'int'],
         'double': ['tinyint', 'smallint', 'int', 'float'],
@@ -107,8 +138,6 @@
             - try_cast(regexp_extract({{ type }}, '^decimal[(][0-9]+,([0-9]+)') as int) <= {{ digits - scale }}
             or decode({{ type }}, 'tinyint', 3, 'smallint', 5, 'int', 10, 'bigint', 19) <= {{ digits - scale }}
         ) is true
-        {%- elif 'struct<' in stored and not resequencer.is_changed_by_json(stored) %}
-        or sort_array(split({{ given }}, '[<>,]')) = sort_array(split({{ wanted }}, '[<>,]'))
         {%- else %}
         or {{ given }} = {{ wanted }}
         {%- endif %}

@@ -70,9 +70,11 @@ def test_every_macro_builds_twice(user):
     unchanged = row | {"total": "A+g=", "body": "__debezium_unavailable_value"}
     land(2, event("u", 40, **unchanged), event("c", 10, **row | {"id": 2}))
     results = user.dbt("build", "--exclude-resource-type", "seed")
-    assert Counter(one.status for one in results) == {"success": 6, "pass": 7}
+    assert Counter(one.status for one in results) == {"success": 8, "pass": 7}
     for query, rows in {
         "select version, release_position from {s}.ordered_events where order_id = 8": [(1, 1), (2, 2), (4, 3)],
+        "select version, reason from {s}.final_events where order_id = 8": [(1, None), (2, "late"), (4, None)],
+        "select order_id, next_expected from {s}.final_status": [(7, 5), (8, 5)],
         "select order_id, range_start, range_end from {s}.order_gaps": [(8, 3, 3)],
         "select order_id, released_count from {s}.order_status": [(7, 3), (8, 3)],
         "select id, tier, is_deleted from {s}.customers": [(1, "gold", False), (2, "basic", True), (3, "new", False)],

@@ -23,6 +23,9 @@ def write_models(root, events, config_of):
     state = {"key": "id", "order_by": "lsn", "columns": ["tier"], "deleted_when": "op = 'D'"}
     models = {
         "ordered_events": config_of("_row_key") + ordered,
+        "final_events": config_of("_row_key")
+        + ordered.replace("bake_time", "loaded_at='received_at', bake_time"),
+        "final_status": call("status_of_verdicts", "ref('final_events')", sequence=["shop", "order_id"]),
         "order_gaps": table + ordered.replace(".resequence(", ".missing_numbers("),
         "order_status": ordered.replace(".resequence(", ".sequence_status("),
         "customers": config_of("id") + call("latest_state", "ref('changes')", **state),

@@ -27,6 +27,12 @@ def merged_by(key, **more):
     return f"{{{{ config({config | more | {'unique_key': key}}) }}}}\n"
 
 
+def final_config():
+    """The config that the manual recommends for final verdicts."""
+    predicates = ["DBT_INTERNAL_DEST.verdict = 'pending'"] * (FILE_FORMAT == "delta")
+    return merged_by("_row_key", partition_by="verdict", incremental_predicates=predicates)
+
+
 class UserProject:
     def __init__(self, spark, root, output=None):
         self.spark, self.root, self.schema = spark, root, f"user_{uuid4().hex[:12]}"
@@ -96,7 +102,8 @@ class UserProject:
     def _invoke(self, arguments):
         count_runs(arguments[0] in ("run", "build"))
         folders = ["--project-dir", str(self.root), "--profiles-dir", str(self.root)]
-        quiet = ["--log-level", "none", "--log-level-file", "none", "--no-write-json"]
+        quiet = ["--log-level", "none", "--log-level-file", "none"]
+        quiet += ["--no-write-json"] * ("--write-json" not in arguments)
         self.log = []
         # dbt unregisters the bundled adapter, which later tests look up.
         with patch.dict(FACTORY.adapters):

@@ -1,21 +1,45 @@
 macros:
   - name: resequence
     description: Each row of a relation, with its verdict, reason, settled_at, release_position and lateness_ms.
-    arguments: &arguments
-      - {name: relation, type: relation, description: The input. It must keep its rows.}
-      - {name: sequence, type: any, description: "The column or columns that name a sequence. With none, all rows are one sequence."}
-      - {name: number, type: string, description: The column with the consecutive whole numbers.}
-      - {name: arrived_at, type: "optional[string]", description: The time of arrival. Only resequence and bake_time need it.}
-      - {name: bake_time, type: "optional[string]", description: "How long a row waits for lower numbers, such as 10m. None waits forever."}
-      - {name: start, type: any, description: "The first number, or auto. The default is 1."}
-      - {name: is_last, type: "optional[string]", description: SQL that is true for the last row of a sequence.}
-      - {name: total, type: "optional[string]", description: SQL for the number of rows in the sequence.}
-      - {name: tiebreak, type: any, description: The column or columns that order rows with equal arrival times.}
-      - {name: as_of, type: "optional[string]", description: "The clock: a time, or SQL for one. The default is current_timestamp()."}
-      - {name: prefix, type: string, description: The start of the added columns' names.}
+    arguments:
+      - &relation {name: relation, type: relation, description: "The input. Without loaded_at, it must keep its rows."}
+      - &sequence {name: sequence, type: any, description: "The column or columns that name a sequence. With none, all rows are one sequence."}
+      - &number {name: number, type: string, description: The column with the consecutive whole numbers.}
+      - &arrived_at {name: arrived_at, type: "optional[string]", description: The time of arrival. Only resequence and bake_time need it.}
+      - &bake_time {name: bake_time, type: "optional[string]", description: "How long a row waits for lower numbers, such as 10m. None waits forever."}
+      - &start {name: start, type: any, description: "The first number, or auto. The default is 1."}
+      - &is_last {name: is_last, type: "optional[string]", description: SQL that is true for the last row of a sequence.}
+      - &total {name: total, type: "optional[string]", description: SQL for the number of rows in the sequence.}
+      - &tiebreak {name: tiebreak, type: any, description: The column or columns that order rows with equal arrival times.}
+      - &as_of {name: as_of, type: "optional[string]", description: "The clock: a time, or SQL for one. The default is current_timestamp()."}
+      - &prefix {name: prefix, type: string, description: The start of the added columns' names.}
+      - {name: loaded_at, type: "optional[string]", description: A time or a whole number that grows with each load. It makes verdicts final.}
+      - {name: lookback, type: any, description: "A duration or a number: how far before the newest stored load a run reads."}
   - name: sequence_status
     description: One row per sequence of a relation, with its next expected number, its counts and whether it is complete.
-    arguments: *arguments
+    arguments: &arguments
+      - *relation
+      - *sequence
+      - *number
+      - *arrived_at
+      - *bake_time
+      - *start
+      - *is_last
+      - *total
+      - *tiebreak
+      - *as_of
+      - *prefix
+      - &end {name: end, type: any, description: "The expected last number, or SQL for it."}
   - name: missing_numbers
     description: One row per gap in the sequences of a relation, with its range and whether it is open or skipped.
     arguments: *arguments
+  - name: status_of_verdicts
+    description: The columns of sequence_status, from the stored verdicts of a model of resequence with loaded_at.
+    arguments: &of_verdicts
+      - {name: relation, type: relation, description: The model of resequence.}
+      - {name: sequence, type: any, description: That model's argument of this name.}
+      - *end
+      - {name: prefix, type: string, description: That model's argument of this name. It also starts the names of the result's columns.}
+  - name: gaps_of_verdicts
+    description: The columns of missing_numbers, from the stored verdicts of a model of resequence with loaded_at.
+    arguments: *of_verdicts

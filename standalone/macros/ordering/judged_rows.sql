@@ -1,10 +1,15 @@
-{% macro judged_rows(relation, rule) -%}
+{% macro judged_rows(typed_rows, rule, earlier={}) -%}
     {#-
         The ordering rules (docs/how-it-works.md) as one query, with one shuffle and two sorts. `_us` is microseconds since 1970.
         The CTEs begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
+        `earlier` has what earlier runs have settled, for final_verdicts. All three entries may be null:
+          highest_released  SQL for the sequence's highest released number
+          ending            SQL for its announced last number, in the type of `ending`
+          timers_from_us    the time before which no timer ends, because the bake time was another one
     -#}
     {%- set in_sequence = 'partition by sequence_hash, sequence_key' -%}
     {%- set never = '9223372036854775807' -%}
+    {%- set highest_released = earlier.get('highest_released', 'bigint(null)') -%}
     with _checked as (
 
         -- One row per input row. A row announces the last number by its flag or by its total.
@@ -20,10 +25,10 @@
         {%- if rule.start == 'lowest_number' %}
         from (
             select *, min(if(fault is null and arrived_us <= clock_us, number, null)) over ({{ in_sequence }}) as lowest_number
-            from ({{ resequencer.typed_rows(relation, rule) }})
+            from ({{ typed_rows }})
         )
         {%- else %}
-        from ({{ resequencer.typed_rows(relation, rule) }})
+        from ({{ typed_rows }})
         {%- endif %}
 
     ),
@@ -35,8 +40,11 @@
         select
             *,
             {% if rule.has_last -%}
-            min(if(own_rejection is null and announced_last is not null, {{ announcement }}, null)) over (
-                {{ in_sequence }} order by number desc, arrival rows between unbounded preceding and unbounded following
+            coalesce(
+                {{ earlier.get('ending', 'null') }},
+                min(if(own_rejection is null and announced_last is not null, {{ announcement }}, null)) over (
+                    {{ in_sequence }} order by number desc, arrival rows between unbounded preceding and unbounded following
+                )
             ) as ending
             {%- else -%}
             if(false, {{ announcement }}, null) as ending
@@ -55,7 +63,8 @@
                 when number > ending.number and arrival >= ending.arrival then 'after_last'
             end as rejection,
             -- The timer of a row above the last number is cancelled when that number becomes known.
-            ending is null or number <= ending.number or arrived_us + {{ rule.bake_us }} <= ending.arrival.us as has_timer
+            ending is null or number <= ending.number
+            or {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= ending.arrival.us as has_timer
         from _announced
 
     ),
@@ -63,14 +72,17 @@
     _compared as (
 
         -- `higher` has the rows of higher numbers, and the earlier copies of this number.
+        {%- set overtaken_us = 'min(if(rejection is null and has_timer, arrived_us, null)) over higher' %}
         select
             *,
             rejection is null and not min(if(rejection is null, number, null)) over higher <=> number as is_first_copy,
-            min(if(rejection is null and has_timer, arrived_us, null)) over higher as overtaken_us,
+            {{ overtaken_us }} as overtaken_us,
+            number <= {{ highest_released }} or
             {% if rule.bake_us == 0 -%}
-            min(if(rejection is null, arrival, null)) over higher < arrival as is_late
+            min(if(rejection is null, arrival, null)) over higher < arrival
+            and {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= arrived_us as is_late
             {%- else -%}
-            min(if(rejection is null and has_timer, arrived_us, null)) over higher + {{ rule.bake_us }} <= arrived_us as is_late
+            {{ resequencer._timer_end(overtaken_us, rule, earlier) }} <= arrived_us as is_late
             {%- endif %}
         from _bounded
         window higher as ({{ in_sequence }} order by number desc, arrival rows between unbounded preceding and 1 preceding)
@@ -90,8 +102,10 @@
             *,
             case
                 when not is_accepted then null
-                when number = coalesce(try_add(max(if(is_accepted, number, null)) over lower, 1), {{ rule.start }}) then arrived_us
-                else coalesce(least(overtaken_us, arrived_us) + {{ rule.bake_us }}, {{ never }})
+                when number = coalesce(
+                    try_add(coalesce(max(if(is_accepted, number, null)) over lower, {{ highest_released }}), 1), {{ rule.start }}
+                ) then arrived_us
+                else coalesce({{ resequencer._timer_end('least(overtaken_us, arrived_us)', rule, earlier) }}, {{ never }})
             end as waits_until_us
         from _accepted
         window lower as ({{ in_sequence }} order by number, arrival rows between unbounded preceding and 1 preceding)
@@ -122,7 +136,7 @@
                 when not is_first_copy then 'duplicate'
                 when is_late then 'late'
                 when number > ending.number and (was_held_at_ending or ready_us > ending.arrival.us) then 'after_last'
-                when {{ rule.start }} is null and first_ready_us > clock_us then 'baking'
+                when {{ rule.start }} is null and {{ highest_released }} is null and first_ready_us > clock_us then 'baking'
                 when ready_us > clock_us then 'waiting_for_predecessor'
             end as reason
         from _ready
@@ -138,4 +152,13 @@
             else 'failure'
         end as verdict
     from _explained
+{%- endmacro %}
+
+{% macro _timer_end(start_us, rule, earlier) -%}
+    {%- set end_us, from_us = start_us ~ ' + ' ~ rule.bake_us, earlier.get('timers_from_us') -%}
+    {%- if from_us is none -%}
+        {{ end_us }}
+    {%- else -%}
+        if({{ end_us }} < {{ from_us }}, {{ from_us }}, {{ end_us }})
+    {%- endif -%}
 {%- endmacro %}

@@ -1,19 +1,36 @@
 {% macro missing_numbers(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix=''
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix
     ) -%}
     {%- do resequencer.refuse_incremental_model('missing_numbers') -%}
     {%- set is_checked = resequencer.check_valid_rows(relation, rule, stops=true) and config.get('materialized') == 'table' -%}
+    {%- set stop = 'false' if is_checked else resequencer.error_without_valid_rows(relation, rule) -%}
 
+    {{ resequencer.gaps_per_sequence(resequencer.verdicts_for_gaps(relation, rule, end), rule.sequence, prefix, stop) }}
+    {%- if end is not none and not rule.sequence and start != 'auto' %}
+    union all
+    -- An empty input lacks the whole range. The join gives `end` a row to be computed on.
+    select {{ rule.start }} as range_start, expected_end as range_end, 'open' as status
+    from (
+        select {{ resequencer.expected_end(end) }} as expected_end
+        from (select 1 as _one_row) left join (select *, true as _has_row from {{ relation }} limit 1) on true
+        where _has_row is null
+    )
+    where expected_end >= {{ rule.start }}
+    {%- endif %}
+{%- endmacro %}
+
+{% macro gaps_per_sequence(verdicts, sequence, prefix, stop='false') -%}
+    {#- `stop` is SQL over the verdicts that is false, or raises an error. -#}
     select
-        {{ 'sequence_key.*,' if rule.sequence }}
+        {% if sequence %}sequence_key.*,{% endif %}
         bigint(gap.range_start) as {{ prefix }}range_start,
         bigint(gap.range_end) as {{ prefix }}range_end,
         if(gap.range_end < highest_released, 'skipped', 'open') as {{ prefix }}status
-    from ({{ resequencer.rows_with_gaps(relation, rule) }})
+    from ({{ resequencer.rows_with_gaps(verdicts) }})
     lateral view explode(array(gap_below, gap_to_last)) gaps as gap
-    where gap is not null {{ 'or ' ~ resequencer.error_without_valid_rows(relation, rule) if not is_checked }}
+    where gap is not null or {{ stop }}
 {%- endmacro %}

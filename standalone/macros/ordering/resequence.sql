@@ -1,23 +1,42 @@
 {% macro resequence(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix=''
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
-        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix
+        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix,
+        loaded_at=loaded_at, lookback=lookback
     ) -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
     {%- do resequencer.check_argument(start != 'auto' or bake_time is not none, 'bake_time', none, "given with start='auto'") -%}
-    {%- set row_key = '_row_key' if execute and resequencer.configured_key() == ['_row_key'] else prefix ~ '_row_key' -%}
-    {%- set rows = resequencer.rows_to_merge(relation, rule, prefix, row_key) if resequencer.is_incremental_model() else relation -%}
-    {%- do resequencer.check_valid_rows(relation, rule) -%}
+    {%- if loaded_at -%}
+        {{- resequencer.final_verdicts(relation, rule, resequencer.previous_verdict_run(relation, rule)) -}}
+    {%- else -%}
+        {{- resequencer._verdicts_of_whole_input(relation, rule) -}}
+    {%- endif -%}
+    {#- A failure in a model with loaded_at is final, so a wrong argument stops its first build. -#}
+    {%- do resequencer.check_valid_rows(relation, rule, stops=loaded_at and resequencer.is_incremental_model()) -%}
+{%- endmacro %}
 
+{% macro verdict_columns(prefix, position) -%}
+    {#- SQL over judged_rows: the input's columns, and the five that every resequence adds. -#}
+    input_row.*,
+    verdict as {{ prefix }}verdict,
+    reason as {{ prefix }}reason,
+    timestamp_micros(case verdict when 'released' then ready_us when 'pending' then null else arrived_us end) as {{ prefix }}settled_at,
+    if(verdict = 'released', {{ position }}, null) as {{ prefix }}release_position,
+    if(is_first_copy, greatest(arrived_us - overtaken_us, 0) div 1000, null) as {{ prefix }}lateness_ms
+{%- endmacro %}
+
+{% macro row_key_name(prefix) -%}
+    {%- if execute and resequencer.configured_key() == ['_row_key'] -%}{%- do return('_row_key') -%}{%- endif -%}
+    {%- do return(prefix ~ '_row_key') -%}
+{%- endmacro %}
+
+{% macro _verdicts_of_whole_input(relation, rule) -%}
+    {%- set row_key = resequencer.row_key_name(rule.prefix) -%}
+    {%- set rows = resequencer.rows_to_merge(relation, rule, rule.prefix, row_key) if resequencer.is_incremental_model() else relation -%}
     select
-        input_row.*,
-        verdict as {{ prefix }}verdict,
-        reason as {{ prefix }}reason,
-        timestamp_micros(case verdict when 'released' then ready_us when 'pending' then null else arrived_us end) as {{ prefix }}settled_at,
-        if(verdict = 'released', accepted_count, null) as {{ prefix }}release_position,
-        if(is_first_copy, greatest(arrived_us - overtaken_us, 0) div 1000, null) as {{ prefix }}lateness_ms
+        {{ resequencer.verdict_columns(rule.prefix, 'accepted_count') }}
         {%- if resequencer.is_incremental_model() or resequencer.is_incremental_run() %},
         -- A new copy may take the key of another. No key ever vanishes, so a merge needs no delete.
         -- With a collation, each spelling of a sequence counts its own copies.
@@ -27,5 +46,5 @@
             order by arrival
         )') }} as {{ row_key }}
         {%- endif %}
-    from ({{ resequencer.judged_rows(rows, rule) }})
+    from ({{ resequencer.judged_rows(resequencer.typed_rows(rows, rule), rule) }})
 {%- endmacro %}

@@ -12,7 +12,12 @@
     {%- elif resequencer.is_partial_run() -%}
         {%- do return('(select * from ' ~ relation ~ ' where false)') -%}
     {%- endif -%}
-    {%- set stored = resequencer.types_of_own_table(row_key) | reject('in', added) | list -%}
+    {%- set stored_names = resequencer.types_of_own_table(row_key) | list -%}
+    {%- set final = resequencer.verdict_names(prefix) -%}
+    {%- if (',' ~ row_key ~ ',' ~ final.settled_run ~ ',' ~ final.number ~ ',') in stored_names | join(',') -%}
+        {%- do resequencer.check_argument(false, 'loaded_at', none, 'given, because ' ~ model.name ~ ' has stored final verdicts') -%}
+    {%- endif -%}
+    {%- set stored = stored_names | reject('in', added) | list -%}
     {%- set compared = stored | select('in', names or stored) | list -%}
     (
         select * from {{ relation }}

@@ -1,17 +1,19 @@
-{% macro rows_with_gaps(relation, rule) -%}
+{% macro rows_with_gaps(verdicts) -%}
     {#-
-        judged_rows, with the gaps between the first and the last number. A late number has arrived, so it is not missing.
+        Adds the gaps between the first and the last number. A late number has arrived, so it is not missing.
         A row has the `gap_below` its number. The final row of a sequence also has the `gap_to_last`.
+        `verdicts` is a query with the columns of verdicts_for_gaps.
     -#}
     {%- set in_order = 'partition by sequence_hash, sequence_key order by number, arrival' -%}
     with _ranged as (
 
-        -- With start='auto', the first released number is the start.
+        -- With start='auto', the first released number is the start. An announced last number comes before the expected one.
         select
             *,
-            coalesce({{ rule.start }}, min(if(verdict = 'released', number, null)) over whole) as first_number,
+            coalesce(start, min(if(verdict = 'released', number, null)) over whole) as first_number,
+            coalesce(last_announced, max(if(lacks_sequence, null, expected_end)) over whole) as last_number,
             max(if(verdict = 'released', number, null)) over whole as highest_released
-        from ({{ resequencer.judged_rows(relation, rule) }})
+        from ({{ verdicts }})
         window whole as ({{ in_order }} rows between unbounded preceding and unbounded following)
 
     ),
@@ -22,9 +24,9 @@
         select
             *,
             case
-                when is_first_copy and number between first_number and coalesce(ending.number, number)
-                    then cast(number as decimal(20, 0))
-            end as received
+                when is_first_copy and number between first_number and coalesce(last_number, number)
+                    then cast(reaches as decimal(20, 0))
+            end as received_up_to
         from _ranged
 
     ),
@@ -33,7 +35,8 @@
 
         select
             *,
-            coalesce(max(received) over ({{ in_order }} rows between unbounded preceding and 1 preceding) + 1, first_number) as expected,
+            coalesce(max(received_up_to) over ({{ in_order }} rows between unbounded preceding and 1 preceding) + 1, first_number)
+                as expected,
             lead(sequence_hash) over ({{ in_order }}) is null as is_final_row
         from _received
 
@@ -41,10 +44,55 @@
 
     select
         *,
-        case when expected < received then struct(expected as range_start, received - 1 as range_end) end as gap_below,
         case
-            when is_final_row and coalesce(received + 1, expected) <= ending.number
-                then struct(coalesce(received + 1, expected) as range_start, ending.number as range_end)
+            when received_up_to is not null and expected < number
+                then struct(expected as range_start, cast(number as decimal(20, 0)) - 1 as range_end)
+        end as gap_below,
+        case
+            when is_final_row and greatest(received_up_to + 1, expected) <= last_number
+                then struct(greatest(received_up_to + 1, expected) as range_start, last_number as range_end)
         end as gap_to_last
     from _expected
+{%- endmacro %}
+
+{% macro verdicts_for_gaps(relation, rule, end) -%}
+    {#-
+        judged_rows, with these further columns. A model of final verdicts gives the same ones from its stored rows.
+          start, expected_end, expected_parts  the arguments start and end, and the total of a sequence with start='auto'
+          last_announced, announced_us         the last number that a row has announced, and when
+          reaches                              the highest number that has arrived together with this one
+    -#}
+    {%- set total = rule.given.total -%}
+    {#- A constant total holds even for a sequence in which no row can announce it. -#}
+    {%- if end is none and modules.re.fullmatch('[1-9][0-9]*', total | string) and rule.given.start != 'auto' -%}
+        {%- set end = 'try_add(' ~ rule.start ~ ', ' ~ total ~ ' - 1)' -%}
+    {%- endif -%}
+    {%- set typed = resequencer.typed_rows(relation, rule, more={
+        'expected_end': resequencer.expected_end(end),
+        'given_total': resequencer.exact_bigint('string(' ~ (total or 'null') ~ ')'),
+    }) -%}
+    select
+        *,
+        {{ rule.start }} as start,
+        {% if rule.given.start == 'auto' %}if(rejection is null, given_total, null){% else %}bigint(null){% endif %} as expected_parts,
+        ending.number as last_announced,
+        ending.arrival.us as announced_us,
+        if(verdict = 'released', accepted_count, null) as release_position,
+        number as reaches
+    from ({{ resequencer.judged_rows(typed, rule) }})
+{%- endmacro %}
+
+{% macro expected_end(end) -%}
+    {#- SQL over an input row for the argument `end`. -#}
+    {%- if end is none -%}{%- do return('bigint(null)') -%}{%- endif -%}
+    {%- do resequencer.check_argument(
+        (end is string and end | trim) or (end is integer and end is not boolean), 'end', end, 'a whole number, or SQL for one'
+    ) -%}
+    {%- do resequencer.check_argument(
+        not modules.re.match('[0-9]{4}-[0-9]{2}-[0-9]{2}', end | string), 'end', end, "a whole number, such as unix_date(date '2026-01-31')"
+    ) -%}
+    coalesce(
+        {{ resequencer.exact_bigint('string(' ~ end ~ ')') }},
+        if(({{ end }}) is null, null, raise_error('The argument end must be a whole number, but it is ' || string({{ end }}) || '.'))
+    )
 {%- endmacro %}

@@ -1,5 +1,7 @@
-{% macro ordering_rule(relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix) -%}
-    {#- The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL. -#}
+{% macro ordering_rule(
+    relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, loaded_at=none, lookback=none
+) -%}
+    {#- The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL. Those in `given` are not. -#}
     {%- do resequencer.check_relation_argument(relation) -%}
     {%- do resequencer.check_sql_argument('number', number, is_optional=false) -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at) -%}
@@ -11,13 +13,13 @@
     {%- do resequencer.check_argument(is_number or start == 'auto', 'start', start, "a whole number of 64 bits or 'auto'") -%}
     {%- set starts_at_lowest = not is_number and bake_time is none -%}
 
-    {%- set is_name = prefix is string and modules.re.fullmatch('([A-Za-z_][A-Za-z0-9_]*)?', prefix) -%}
-    {%- do resequencer.check_argument(is_name, 'prefix', prefix, "the start of a column's name, such as 'seq_'") -%}
+    {%- do resequencer.check_prefix(prefix) -%}
+    {%- do resequencer.check_cursor_arguments(loaded_at, lookback) -%}
 
     {%- set columns = resequencer.list_argument('sequence', sequence) -%}
     {%- do return({
         'sequence': columns,
-        'sequence_key': 'struct(' ~ (columns | join(', ') or 'true') ~ ')',
+        'sequence_key': resequencer.sequence_key_of(columns),
         'number': number,
         'arrived_at': arrived_at or 'timestamp_seconds(0)',
         'tiebreak': resequencer.list_argument('tiebreak', tiebreak),
@@ -27,7 +29,18 @@
         'is_last': is_last or 'null',
         'total': 'null' if total is none or starts_at_lowest else total,
         'clock': resequencer._clock_of(as_of),
+        'prefix': prefix,
+        'loaded_at': loaded_at,
+        'lookback': lookback,
+        'given': {
+            'start': start, 'is_last': is_last, 'total': total, 'as_of': as_of, 'bake_us': resequencer.microseconds_of_duration(bake_time),
+        },
     }) -%}
+{%- endmacro %}
+
+{% macro check_prefix(prefix) -%}
+    {%- set is_name = prefix is string and modules.re.fullmatch('([A-Za-z_][A-Za-z0-9_]*)?', prefix) -%}
+    {%- do resequencer.check_argument(is_name, 'prefix', prefix, "the start of a column's name, such as 'seq_'") -%}
 {%- endmacro %}
 
 {% macro _bake_time_us(bake_time) -%}

@@ -7,11 +7,10 @@
         {%- do return(false) -%}
     {%- endif -%}
     {%- set faults = resequencer._faults_of_rows(relation, rule) -%}
-    {%- set first = run_query(faults ~ ' limit 20').rows | map(attribute=0) | list -%}
+    {%- set first = run_query('select ' ~ resequencer._advice(rule) ~ ' from (' ~ faults ~ ' limit 20)').rows | map(attribute=0) | list -%}
     {%- if first and none not in first and not run_query(faults ~ ' where fault is null limit 1').rows -%}
-        {%- set problem = 'No row of the input is valid. Fix: ' ~ resequencer._fixes_of_faults(rule)[first[0]] -%}
-        {%- if stops -%}{%- do exceptions.raise_compiler_error(problem) -%}{%- endif -%}
-        {%- do resequencer.warn_of_input(problem) -%}
+        {%- if stops -%}{%- do exceptions.raise_compiler_error(first[0]) -%}{%- endif -%}
+        {%- do resequencer.warn_of_input(first[0]) -%}
     {%- endif -%}
     {%- do return(true) -%}
 {%- endmacro %}
@@ -20,28 +19,34 @@
     {#- The same check within a query, for a CTE or for a view whose rows come later. It is SQL over judged_rows that is false or stops. -#}
     if(
         fault is not null and (select count(*) = 0 from ({{ resequencer._faults_of_rows(relation, rule) }} where fault is null limit 1)),
-        raise_error('No row of the input is valid. Fix: ' || case fault
-            {#- An apostrophe would need a backslash, which dbt-glue removes. #}
-            {%- for fault, fix in resequencer._fixes_of_faults(rule).items() %}
-            when '{{ fault }}' then concat_ws(char(39), {{ resequencer.text_literals(fix.split("'")) }})
-            {%- endfor %}
-        end),
+        raise_error({{ resequencer._advice(rule) }}),
         false
     )
 {%- endmacro %}
 
 {% macro _faults_of_rows(relation, rule) -%}
-    select fault from ({{ resequencer.typed_rows(relation, dict(rule, clock='now()', tiebreak=[])) }})
+    select fault, number_type from ({{ resequencer.typed_rows(relation, dict(rule, clock='now()', tiebreak=[])) }})
 {%- endmacro %}
 
-{% macro _fixes_of_faults(rule) -%}
-    {%- do return({
-        'no_arrival_time': 'give a timestamp or ISO 8601 text in the argument arrived_at,'
-            ~ ' such as timestamp_millis(' ~ rule.arrived_at ~ ').',
-        'invalid_key': 'give whole numbers in the argument number, such as regexp_extract(' ~ rule.number ~ ", '[0-9]+$', 0)."
-            ~ " If they do not begin at 1, also give the argument start.",
-        'missing_key': 'give a column that is not null or empty in the argument number.',
-        'missing_sequence_id': 'give columns that are not null or empty in the argument sequence.',
-        'undecodable': 'give a boolean in the argument is_last, and a positive whole number in the argument total.',
-    }) -%}
+{% macro _advice(rule) -%}
+    {#- SQL over typed_rows for the error. It is null for a valid row. -#}
+    {%- set whole_numbers, number = 'give whole numbers in the argument number, such as ', rule.number -%}
+    {%- set and_start = '. If they do not begin at 1, also give the argument start.' -%}
+    'No row of the input is valid. Fix: ' || case
+    {%- for condition, fix in {
+        "fault = 'no_arrival_time'":
+            'give a timestamp or ISO 8601 text in the argument arrived_at, such as timestamp_millis(' ~ rule.arrived_at ~ ').',
+        "fault = 'invalid_key' and number_type = 'date'": whole_numbers ~ 'unix_date(date(' ~ number ~ '))' ~ and_start,
+        "fault = 'invalid_key' and number_type = 'timestamp'":
+            whole_numbers ~ 'unix_seconds(timestamp(' ~ number ~ ')) div 3600 for hours' ~ and_start,
+        "fault = 'invalid_key' and number_type = 'number'": whole_numbers ~ 'round(' ~ number ~ ' * 10) for steps of 0.1' ~ and_start,
+        "fault = 'invalid_key'": whole_numbers ~ 'regexp_extract(' ~ number ~ ", '[0-9]+$', 0)" ~ and_start,
+        "fault = 'missing_key'": 'give a column that is not null or empty in the argument number.',
+        "fault = 'missing_sequence_id'": 'give columns that are not null or empty in the argument sequence.',
+        "fault = 'undecodable'": 'give a boolean in the argument is_last, and a positive whole number in the argument total.',
+    }.items() %}
+        {#- An apostrophe would need a backslash, which dbt-glue removes. #}
+        when {{ condition }} then concat_ws(char(39), {{ resequencer.text_literals(fix.split("'")) }})
+    {%- endfor %}
+    end
 {%- endmacro %}

@@ -13,7 +13,7 @@
     {#- Without names, Spark itself reports a lost column, because its check refers to it. -#}
     {%- set columns = spec.columns or (of_input and resequencer.named_columns(of_input)) or {} -%}
     {%- do resequencer.check_lost_columns(of_input, types, columns) -%}
-    {%- set checks = resequencer.column_checks(columns, types, passes_json=not spec.columns) -%}
+    {%- set checks = resequencer.column_checks(columns, types, 'by_name' if spec.columns else 'as_json') -%}
     {%- if spec.is_history -%}
         {%- set valid_from = spec.changed_at or spec.order_by[0] -%}
         {%- do checks.extend(resequencer.column_checks({'valid_from': valid_from, 'valid_to': valid_from}, types)) -%}
@@ -32,17 +32,10 @@
     {#- Branches of a `case` over an unread row. -#}
     {{ resequencer.stop_at_changed_types(schema.checks) }}
 
-    {#- If the stored names stand in for those of a CTE (_names_in_place_of_json), a new column would be left out. -#}
-    {%- set has_stored_names = feed.arguments.columns is none and spec.columns and resequencer.is_cte(feed.relation) -%}
-    {%- if has_stored_names and config.get('on_schema_change', 'ignore') != 'ignore' and resequencer.model_is_bare_call() %}
-    {%- set gained -%}
-        array_except(
-            json_object_keys(lower(to_json({{ resequencer.from_exact_json("'{}'", 'struct(*)') }}, map('ignoreNullFields', 'false')))),
-            array({{ resequencer.text_literals(spec.columns | map('lower') | list) }})
-        )
-    {%- endset %}
-    when size({{ gained }}) > 0 then raise_error('The input has the new column ' || array_join({{ gained }}, ', ')
-        || '. Fix: list all columns in the argument columns. A CTE with a variant or a map needs that.')
+    {%- if feed.arguments.columns is none and spec.columns and resequencer.is_cte(feed.relation) %}
+    {{ resequencer.stop_at_gained_columns(
+        spec.columns, 'list all columns in the argument columns. A CTE with a variant or a map needs that.'
+    ) }}
     {%- endif %}
 {%- endmacro %}
 

@@ -1,10 +1,16 @@
 """`resequence` gives the verdicts of one run of the ledger. The first run of the shared lake reads all these rows."""
 
+import gzip
+import json
+from collections import Counter
+from datetime import UTC, datetime
+
 import pytest
 from pyspark.sql import SparkSession
+from tests.support.outside import UPLINKS, needs_outside_data
 from tests.support.plain_sequences import ARGUMENTS, CLOCK, COLUMNS, RULES, draw_events
 from tests.support.scenario import FIRST, Scenario, message
-from tests.support.user_project import UserProject, call
+from tests.support.user_project import UserProject, call, final_config
 
 TIMES = {"released": "released_at", "bypass": "bypassed_at", "failure": "failed_at", "pending": None}
 
@@ -34,3 +40,49 @@ def test_the_macro_agrees_with_the_ledger(seen, tmp_path, rule):
         for outlet, time in TIMES.items()
         for row in seen.after(FIRST).records(outlet)
     )
+
+
+@needs_outside_data
+@pytest.mark.long(part="standalone")
+@pytest.mark.usefixtures("compiled_queries")
+def test_real_uplinks_in_five_loads_get_the_ledger_s_verdicts(project, tmp_path):
+    with gzip.open(UPLINKS, "rt") as lines:
+        rows = sorted(
+            (one["_timestamp"], f"{one['dev_eui']}/{one['devaddr']}", one["fcnt"])
+            for one in map(json.loads, lines)
+        )
+    (tmp_path / "user").mkdir()
+    user = UserProject(SparkSession.active(), tmp_path / "user")
+    project.variables |= {
+        "rulesets": [{"name": "uplinks", "bake_time": "60s"}],
+        "columns": {"arrived_at": "timestamp_millis(ms)"},
+    }
+    for load in range(5):
+        part = rows[len(rows) * load // 5 : len(rows) * (load + 1) // 5]
+        clock = datetime.fromtimestamp(part[-1][0] // 1000 + 3600 * (load == 4), UTC).isoformat()
+        project.land(
+            f"{load}.json", [{"ms": ms, "sequence_id": id_, "sequence_number": n} for ms, id_, n in part]
+        )
+        project.run_for("released", as_of=clock)
+        table = user.replace(
+            "uplinks", "ms long, id string, n long, load int", [(*row, load) for row in part]
+        )
+        arguments = {
+            "arrived_at": "timestamp_millis(ms)",
+            "bake_time": "60s",
+            "as_of": clock,
+            "loaded_at": "load",
+        }
+        user.models(
+            ordered=final_config() + call("resequence", table, sequence="id", number="n", **arguments)
+        )
+        user.dbt("run")
+    of_ledger = project.query(
+        "select sequence_id, sequence_number, disposition, reason, unix_micros(settled_at), release_position"
+        " from {s}.resequencer__ledger where disposition in ('released', 'bypass')"
+    )
+    own = user.rows(
+        "select id, n, verdict, reason, unix_micros(settled_at), release_position from {s}.ordered"
+    )
+    assert len(own) == len(rows)
+    assert Counter(map(tuple, own)) == Counter(map(tuple, of_ledger))

@@ -1,0 +1,96 @@
+{% macro previous_verdict_run(relation, rule) -%}
+    {#-
+        The `previous_run`: the facts that the query of final_verdicts needs as constants. It stops at any change that would do harm.
+          exists          whether there is a stored table to continue
+          names, hashes   see stored_format.sql
+          run, clock_us   the number and the clock of the newest run that has written a row. They are 0 and none at first
+          timers_from_us  the moment after the clock at which the bake time last changed. No timer ends earlier
+          cursor          see load_cursor
+          unread_filter   the condition for the input rows that this run reads
+          schema          see input_schema
+          earlier         the argument of judged_rows
+    -#}
+    {%- set names, hashes = resequencer.verdict_names(rule.prefix), resequencer.hashes_of_rule(relation, rule) -%}
+    {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
+    {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
+    {%- set stored = resequencer._newest_verdict_run(rule, names, types) -%}
+    {%- if stored.run -%}{%- do resequencer._check_continuation(stored, hashes, rule) -%}{%- endif -%}
+
+    {%- set schema = resequencer.input_schema(relation, rule, names, types) -%}
+    {%- do resequencer.check_final_model(names, schema.names) -%}
+    {%- set equal_runs = [stored] | selectattr('input_config_hash', 'eq', hashes.input_config_hash) | list -%}
+    {%- set cursor = resequencer.load_cursor(relation, rule.loaded_at, rule.lookback, equal_runs, follows_all_loads=true) -%}
+
+    {%- set timers_from_us = stored.timers_from_us -%}
+    {%- if stored.run and stored.bake_us != rule.given.bake_us -%}{%- set timers_from_us = stored.clock_us + 1 -%}{%- endif -%}
+    {%- set earlier = {'highest_released': 'highest_released', 'ending': 'earlier_ending', 'timers_from_us': timers_from_us} -%}
+
+    {%- do return({
+        'exists': exists and names.last_run in types,
+        'names': names,
+        'hashes': hashes,
+        'run': stored.run,
+        'clock_us': stored.clock_us,
+        'timers_from_us': timers_from_us,
+        'cursor': cursor,
+        'unread_filter': 'false' if resequencer.is_incremental_model() and resequencer.is_partial_run() else cursor.unread_filter,
+        'schema': schema,
+        'earlier': earlier if names.last_run in types else {},
+    }) -%}
+{%- endmacro %}
+
+{% macro _newest_verdict_run(rule, names, types) -%}
+    {#- Delta answers the first query from its statistics, and skips the files of other runs in the second. -#}
+    {%- set stored = {'run': 0, 'load': none} -%}
+    {%- for name in resequencer.run_fact_keys() -%}{%- do stored.update({name: none}) -%}{%- endfor -%}
+    {%- set run = run_query('select max(' ~ names.run ~ ') from ' ~ this).rows[0][0] if names.last_run in types else none -%}
+    {%- if run is none -%}{%- do return(stored) -%}{%- endif -%}
+
+    {%- set is_fixed_clock = rule.given.as_of not in [none, 'now'] and resequencer.can_be_queried(this, [rule.clock]) -%}
+    {%- set query -%}
+        select to_json(struct(load, facts, {{ resequencer.microseconds_of_time('clock') }} as given_clock_us))
+        from (
+            select
+                max({{ names.last_load }}) as load,
+                first({{ names.last_run }}) as facts,
+                {% if is_fixed_clock %}{{ rule.clock }}{% else %}timestamp(null){% endif %} as clock
+            from {{ this }}
+            where {{ names.run }} = {{ run | int }}
+        )
+    {%- endset -%}
+    {%- set found = fromjson(run_query(query).rows[0][0]) -%}
+    {%- set facts = fromjson(found.facts) -%}
+    {%- for name, key in resequencer.run_fact_keys().items() -%}{%- do stored.update({name: facts.get(key)}) -%}{%- endfor -%}
+    {%- do return(dict(stored, run=run | int, load=found.get('load'), given_clock_us=found.get('given_clock_us'))) -%}
+{%- endmacro %}
+
+{% macro _check_continuation(stored, hashes, rule) -%}
+    {%- for name in hashes.definition if hashes.definition[name] != stored.definition[name] -%}
+        {%- do exceptions.raise_compiler_error(
+            'The argument ' ~ name ~ ' of ' ~ model.name ~ ' has changed, which could contradict its stored verdicts.'
+            ~ ' Fix: restore it, or run this model once with --full-refresh. That loses the rows that the input no longer has.'
+        ) -%}
+    {%- endfor -%}
+
+    {#- A row that is read again is recognized by its load, so the stored rows need one under the new argument, too. -#}
+    {%- if hashes.loaded_at_hash != stored.loaded_at_hash and resequencer.is_building() -%}
+        {%- if run_query('select 1 from ' ~ this ~ ' where (' ~ rule.loaded_at ~ ') is null limit 1').rows -%}
+            {%- do exceptions.raise_compiler_error(
+                'The argument loaded_at of ' ~ model.name ~ ' has changed, and is null in stored rows. They would get a second verdict.'
+                ~ ' Fix: restore it, or update those rows with the values that the input has.'
+            ) -%}
+        {%- endif -%}
+    {%- endif -%}
+
+    {%- if stored.given_clock_us is not none and stored.given_clock_us < stored.clock_us -%}
+        {%- do exceptions.raise_compiler_error(
+            'The argument as_of of ' ~ model.name ~ ' is ' ~ rule.given.as_of ~ ', but an earlier run had a later clock.'
+            ~ ' Fix: give that time or a later one, because the clock never goes back.'
+        ) -%}
+    {%- elif stored.clock_us > (run_started_at.timestamp() + 3600) * 1000000 and rule.given.as_of in [none, 'now'] -%}
+        {%- do resequencer.warn_of_input(
+            'An earlier as_of has set the clock into the future, and the clock never goes back. No timer ends until then.'
+            ~ ' Fix: restore the table to its version before that run.'
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}

@@ -1,0 +1,36 @@
+{% macro read_rows(relation, rule, previous_run) -%}
+    {#-
+        The columns of typed_rows, and these:
+          load, load_type  the row's load
+          is_stored        whether the row comes from the model
+          row_key          the key of a pending row
+          is_held          whether it waits for a lower number. Other pending rows wait for the clock
+    -#}
+    {%- set names, cursor, schema = previous_run.names, previous_run.cursor, previous_run.schema -%}
+    {%- set load = resequencer.load_number(rule.loaded_at) -%}
+    {%- set checked_load -%}
+        case {{ resequencer.stop_at_changed_input(schema) }} when true then {{ load }} end
+    {%- endset -%}
+    {{ resequencer.typed_rows(relation ~ ' where ' ~ previous_run.unread_filter, rule, schema.input_row, {
+        'load': checked_load,
+        'load_type': 'typeof(' ~ rule.loaded_at ~ ')',
+        'is_stored': 'false',
+        'row_key': 'string(null)',
+        'is_held': 'false',
+    }) }}
+    {%- if previous_run.exists %}
+    union all
+    {#- Unlike the partition column `verdict`, `settled_run` lets Spark skip files for both conditions. #}
+    {%- set stored_rows -%}
+        {{ this }} where {{ (not resequencer.is_partial_run()) | lower }}
+        and ({{ names.settled_run }} is null or {{ cursor.unread_filter }})
+    {%- endset %}
+    {{ resequencer.typed_rows(stored_rows, dict(rule, arrived_at='timestamp_micros(' ~ names.arrived_us ~ ')'), schema.stored_row, {
+        'load': load,
+        'load_type': 'typeof(' ~ rule.loaded_at ~ ')',
+        'is_stored': 'true',
+        'row_key': 'if(' ~ names.settled_run ~ ' is null, ' ~ names.row_key ~ ', null)',
+        'is_held': names.reason ~ " in ('waiting_for_predecessor', 'baking')",
+    }) }}
+    {%- endif %}
+{%- endmacro %}

@@ -1,0 +1,52 @@
+{% macro input_schema(relation, rule, names, stored_types) -%}
+    {#-
+        Compares the input's columns with the stored ones, as the state tables do. It returns the `schema`:
+          names                  the input's columns, if they are known. The stored names stand in for those of a CTE
+          input_row, stored_row  SQL for a struct of those columns, over the input and over the model
+          checks                 the checks of schema_changes.sql that only the query can make
+          listed_names           the names that a CTE is taken to have, if a further column must not be left out
+    -#}
+    {%- set input_types = resequencer.types_of_columns(relation) if resequencer.can_be_queried(relation) else {} -%}
+    {%- for name in input_types if name | lower in names.values() | map('lower') | list -%}
+        {%- do exceptions.raise_compiler_error('The input has a column ' ~ name ~ ", so give the argument prefix, such as 'seq_'.") -%}
+    {%- endfor -%}
+    {%- if names.last_run not in stored_types -%}
+        {%- do return({'names': input_types | list, 'input_row': 'struct(*)', 'checks': [], 'listed_names': []}) -%}
+    {%- endif -%}
+
+    {%- set stored_names = stored_types | list -%}
+    {%- set of_input = resequencer.stored_input_columns(stored_types, names.values() | list, names.verdict, input_types or stored_names) -%}
+    {%- set columns = resequencer.named_columns(input_types | list or of_input) -%}
+    {%- do resequencer.check_lost_columns(of_input, stored_types, columns) -%}
+
+    {%- set known_types, stored_row = {}, {} -%}
+    {%- for name in columns -%}
+        {%- set value, type = resequencer.stored_column(name, stored_types), input_types.get(name, '') -%}
+        {%- if type -%}{%- do known_types.update({columns[name]: type}) -%}{%- endif -%}
+        {#- A union would match the fields of a struct by their order. JSON matches them by name. -#}
+        {%- if 'struct<' in type and type != stored_types.get(name, type) and not resequencer.is_changed_by_json(type) -%}
+            {%- set json = resequencer.exact_json('array(' ~ value ~ ')') -%}
+            {%- set value = resequencer.from_json_as(json, resequencer.sql_text('array<' ~ type ~ '>')) ~ '[0]' -%}
+        {%- endif -%}
+        {%- do stored_row.update({name: value}) -%}
+    {%- endfor -%}
+
+    {%- set checks = resequencer.column_checks(columns, stored_types, 'by_name' if input_types else 'by_position') -%}
+    {%- do return({
+        'names': columns | list,
+        'input_row': resequencer.struct_of(columns),
+        'stored_row': resequencer.struct_of(stored_row),
+        'checks': resequencer.check_known_types(checks, known_types),
+        'listed_names': [] if input_types else columns | list,
+    }) -%}
+{%- endmacro %}
+
+{% macro stop_at_changed_input(schema) -%}
+    {#- Branches of a `case` over an input row. -#}
+    {{ resequencer.stop_at_changed_types(schema.checks) }}
+    {%- if schema.listed_names %}
+    {{ resequencer.stop_at_gained_columns(
+        schema.listed_names, 'add it to the model with alter table, because the columns of a CTE cannot be looked up.'
+    ) }}
+    {%- endif %}
+{%- endmacro %}

@@ -1,0 +1,63 @@
+{% macro status_of_verdicts(relation, sequence=none, end=none, prefix='') -%}
+    {%- set columns = resequencer.list_argument('sequence', sequence) -%}
+    {%- do resequencer.refuse_incremental_model('status_of_verdicts') -%}
+    {{ resequencer.status_per_sequence(resequencer._stored_verdicts(relation, columns, end, prefix), columns, prefix) }}
+{%- endmacro %}
+
+{% macro gaps_of_verdicts(relation, sequence=none, end=none, prefix='') -%}
+    {%- set columns = resequencer.list_argument('sequence', sequence) -%}
+    {%- do resequencer.refuse_incremental_model('gaps_of_verdicts') -%}
+    {{ resequencer.gaps_per_sequence(resequencer._stored_verdicts(relation, columns, end, prefix), columns, prefix) }}
+{%- endmacro %}
+
+{% macro _stored_verdicts(relation, sequence, end, prefix) -%}
+    {#- The rows of a model of resequence with loaded_at, in the columns that rows_with_gaps needs. Nothing is judged again. -#}
+    {%- do resequencer.check_relation_argument(relation) -%}
+    {%- do resequencer.check_prefix(prefix) -%}
+    {%- set names = resequencer.verdict_names(prefix) -%}
+    {%- do resequencer._check_model_of_verdicts(relation, sequence, names) -%}
+    with _stored as (
+
+        select
+            {{ resequencer.sequence_key_of(sequence) }} as sequence_key,
+            {{ resequencer.lacks_sequence(sequence) }} as lacks_sequence,
+            {{ resequencer.expected_end(end) }} as expected_end,
+            {{ names.number }} as number,
+            {{ names.arrived_us }} as arrival,
+            {{ names.verdict }} as verdict,
+            {{ names.verdict }} = 'released' or {{ names.reason }} in ('late', 'waiting_for_predecessor', 'baking') as is_first_copy,
+            unix_micros({{ names.settled_at }}) as ready_us,
+            {{ names.release_position }} as release_position,
+            {{ names.start }} as start,
+            {{ names.total }} as expected_parts,
+            {{ names.last_number }} as announced_last
+        from {{ relation }}
+
+    )
+
+    -- Number minus position stays the same while no number is skipped. The rows inside such a run may have been deleted.
+    select
+        *,
+        max(announced_last) over whole as last_announced,
+        max(if(announced_last is null, null, arrival)) over whole as announced_us,
+        if(release_position is null, number, max(number) over (
+            partition by sequence_hash, sequence_key, cast(number as decimal(20, 0)) - release_position
+        )) as reaches
+    from (select *, {{ resequencer.hash_of_key('sequence_key') }} as sequence_hash from _stored distribute by sequence_hash, sequence_key)
+    window whole as (partition by sequence_hash, sequence_key)
+{%- endmacro %}
+
+{% macro _check_model_of_verdicts(relation, sequence, names) -%}
+    {#- Another `sequence` than the model's would mix the numbers of several sequences, and hide their gaps. -#}
+    {%- if not resequencer.can_be_queried(relation) -%}{%- do return(none) -%}{%- endif -%}
+    {%- do resequencer.check_argument(
+        names.last_run in resequencer.types_of_columns(relation), 'relation', relation | string,
+        'a model of resequence with loaded_at and the same prefix'
+    ) -%}
+    {%- for row in run_query('select ' ~ names.last_run ~ ' from ' ~ relation ~ ' limit 1').rows -%}
+        {%- set stored = fromjson(row[0])[resequencer.run_fact_keys().definition] -%}
+        {%- do resequencer.check_argument(
+            stored['sequence'] == resequencer.definition_hash(sequence), 'sequence', sequence or none, 'that of the model ' ~ relation
+        ) -%}
+    {%- endfor -%}
+{%- endmacro %}

@@ -1,0 +1,141 @@
+"""resequence with loaded_at, run after run, compared with the oracle."""
+
+import random
+from collections import Counter, defaultdict
+
+import pytest
+from tests.oracle.contract import Arrival, Ruleset, Run
+from tests.oracle.simulator import simulate
+from tests.support.manual import blocks, read
+from tests.support.plain_sequences import ARGUMENTS, COLUMNS, RULES, SHOWN, draw_events, tables_of
+from tests.support.user_project import call, final_config
+
+SECOND = 10**6
+CLOCKS = [6, 11, 16, 21, 50]
+LOOKBACK = 3
+# The bake time of each run, in seconds.
+CHANGING = {"shorter": [8, 8, 1, 1, 1], "longer": [1, 6, 6, 0, 2]}
+CASES = RULES | dict.fromkeys(CHANGING, RULES["both"])
+VERDICTS = "place, verdict, reason, unix_micros(settled_at), release_position"
+
+
+def draw_runs(name):
+    """The rows that land before each run. Some land early or late, in an earlier load, or twice. The last run has none."""
+    draw, runs = random.Random(name), [[] for _ in CLOCKS]
+    for event in draw_events(name if name in RULES else "both", 200):
+        on_time = sum(clock < event.second for clock in CLOCKS)
+        for _ in range(draw.choice([1] * 9 + [2])):
+            run = min(max(on_time + draw.choice([0] * 7 + [-1, 1, 1]), 0), len(CLOCKS) - 2)
+            load = 10 * run - draw.choice([0] * 4 + [10, 10 + LOOKBACK]) * (run > 0)
+            runs[run].append((*event, load))
+    return runs
+
+
+def by_the_oracle(name, runs):
+    """For each run, the tables of the three macros."""
+    bakes = CHANGING.get(name) or [CASES[name].get("bake_time")] * len(CLOCKS)
+    bakes = [bake and int(str(bake).removesuffix("s")) * SECOND for bake in bakes]
+    changes = [
+        None if bake == before else bake for before, bake in zip([bakes[0], *bakes], bakes, strict=False)
+    ]
+    ruleset = Ruleset(start=CASES[name].get("start", 1), bake_time_us=bakes[0])
+    tables = [defaultdict(list) for _ in runs]
+    for id_ in {row[1] for rows in runs for row in rows}:
+        landed = [[row for row in rows if row[1] == id_] for rows in runs]
+        arrivals = [
+            tuple(Arrival(str(row[0]), row[2], row[3] * SECOND, None, *row[4:6]) for row in rows)
+            for rows in landed
+        ]
+        steps = [Run(clock * SECOND, *step) for clock, *step in zip(CLOCKS, arrivals, changes, strict=True)]
+        for run, snapshot in enumerate(simulate(ruleset, steps).snapshots):
+            if rows := [row for rows in landed[: run + 1] for row in rows]:
+                for macro, of_sequence in tables_of(id_, rows, snapshot, ruleset.start).items():
+                    tables[run][macro] += of_sequence
+    return tables
+
+
+def assert_equal(found, wanted, what):
+    found, wanted = Counter(map(tuple, found)), Counter(wanted)
+    assert (sorted(found - wanted, key=str)[:4], sorted(wanted - found, key=str)[:4]) == ([], []), what
+
+
+def catch_mutants(user, wanted):
+    (result,) = user.dbt("compile", "--select", "shorter")
+    query = result.node.compiled_code
+    for old, new in {
+        "if(is_new and arrived_us <": "if(false and arrived_us <",
+        "number <= highest_released or": "",
+        "released_count + accepted_count": "accepted_count",
+        "is_history or is_new or": "is_history or not is_stored or",
+        "earlier_ending,": "null,",
+    }.items():
+        assert old in query
+        found = user.rows(f"select {VERDICTS} from ({query.replace(old, new)}) union all select {VERDICTS} from {{s}}.shorter where verdict <> 'pending'")  # fmt: skip
+        assert Counter(map(tuple, found)) != Counter(wanted), old
+
+
+def delete_old_rows(user, name):
+    (statement,) = (one for one in blocks(read("docs/final-verdicts.md"), "sql") if "then delete" in one)
+    for old, new in {"ordered_events": f"{{s}}.{name}", "order_events": f"{{s}}.{name}_input", "order_id": "id", "load_id": "load"}.items():  # fmt: skip
+        statement = statement.replace(old, new)
+    count = f"select count(release_position) from {{s}}.{name}"
+    before = user.rows(count)
+    user.rows(statement)
+    assert user.rows(count) < before
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        ["shorter", "auto"],
+        pytest.param(
+            ["longer", *(name for name in RULES if name != "auto")], marks=pytest.mark.long(part="standalone")
+        ),
+    ],
+)
+def test_incremental_verdicts_agree_with_the_oracle_and_stay(user, names):
+    runs = {name: draw_runs(name) for name in names}
+    wanted = {name: by_the_oracle(name, runs[name]) for name in names}
+    settled = dict.fromkeys(names, frozenset())
+    for run, clock in enumerate(CLOCKS):
+        for name in names:
+            kept = [
+                row for rows in runs[name][: run + 1] for row in rows if row[-1] >= 10 * (run - 1) - LOOKBACK
+            ]
+            table = user.replace(f"{name}_input", f"{COLUMNS}, load int", kept)
+            arguments = ARGUMENTS | CASES[name] | {"as_of": f"timestamp_seconds({clock})"}
+            arguments |= {"bake_time": f"{CHANGING[name][run]}s"} if name in CHANGING else {}
+            model = call("resequence", table, **arguments, loaded_at="load", lookback=LOOKBACK)
+            user.models(**{name: final_config() + model})
+        if run == 2 and "shorter" in names:
+            catch_mutants(user, wanted["shorter"][run]["resequence"])
+        user.dbt("run")
+        assert user.log == []
+
+        for name in names:
+            assert_equal(
+                user.rows(f"select {VERDICTS} from {{s}}.{name}"),
+                wanted[name][run]["resequence"],
+                (name, run),
+            )
+            rows = user.rows(f"select * from {{s}}.{name}")
+            assert len({row._row_key for row in rows}) == len(rows)
+            now_settled = frozenset(row for row in rows if row.verdict != "pending")
+            assert now_settled >= settled[name]
+            assert {row.settled_run for row in now_settled - settled[name]} <= {run + 1}
+            settled[name] = now_settled
+
+    def assert_summaries(name, count):
+        summaries = {"sequence_status": "status_of_verdicts", "missing_numbers": "gaps_of_verdicts"}
+        queries = user.compiled(
+            *(call(macro, f"ref('{name}')", sequence="id") for macro in summaries.values())
+        )
+        for macro, query in zip(summaries, queries, strict=True):
+            found = user.rows(f"select {SHOWN[macro].replace('unix_seconds', 'unix_micros')} from ({query})")
+            assert_equal(map(count, found), map(count, wanted[name][-1][macro]), (name, macro))
+
+    for name in names:
+        assert_summaries(name, tuple)
+    delete_old_rows(user, names[0])
+    # Only the counts of bypassed and failed rows go down.
+    assert_summaries(names[0], lambda row: (*row[:4], *row[6:]))
