@@ -10,7 +10,7 @@ from tests.support.user_project import PACKAGE
 
 def assert_prints_the_manual_s_tables(output):
     def printed(model):
-        return first_table(output.split(f"\n{model}: ")[1].replace("2026-01-31 ", "").replace(":00 ", " "))
+        return first_table(output.split(f"\n{model}: ")[-1].replace("2026-01-31 ", "").replace(":00 ", " "))
 
     states = read("docs/state-tables.md")
     for model, page in {
@@ -24,6 +24,14 @@ def assert_prints_the_manual_s_tables(output):
         ] == wanted
     assert printed("order_gaps")[1:] == [["paris", "8", "2", "3", "skipped"]]
 
+    for model, rows in {
+        "next_expected_scans": [["A", "4", "0"], ["B", "4", "1"]],
+        "complete_parcels": [["A", "3", "0", "true"], ["B", "", "1", "false"]],
+        "missing_scans": [["B", "4", "4", "open"]],
+        "bypassed_scans": [["A", "3", "duplicate"], ["B", "2", "late"]],
+    }.items():
+        assert [row[:4] for row in printed(model)[1:]] == rows
+
 
 def test_the_example_builds(user):
     assert blocks(read("README.md"), "sql")[0] == read("standalone/example/models/ordered_events.sql")
@@ -34,8 +42,10 @@ def test_the_example_builds(user):
     shutil.copytree(
         PACKAGE / "example", user.root, ignore=shutil.ignore_patterns("profiles.yml"), dirs_exist_ok=True
     )
-    assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 3
-    assert_prints_the_manual_s_tables("\n" + "\n".join(user.log) + "\n")
+    assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 6
+    first = user.log
+    user.dbt("run", "--profile", "shop", "--select", "landed_scans+", "--vars", "{load: 2}")
+    assert_prints_the_manual_s_tables("\n" + "\n".join([*first, *user.log]) + "\n")
 
 
 @pytest.mark.long(part="standalone")

@@ -2,19 +2,20 @@
     {#- Prints the first rows of each built model that has the meta entry print_by. -#}
     {%- for result in results if execute and result.status == 'success' and result.node.config.meta.get('print_by') -%}
         {%- do print('\n' ~ result.node.name ~ ': ' ~ result.node.description) -%}
-        {%- do print_table(result.node.relation_name, result.node.config.meta.print_by) -%}
+        {%- do print_table(result.node.relation_name, result.node.config.meta) -%}
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro print_table(table, order) -%}
+{% macro print_table(table, meta) -%}
     {#- The columns that begin with _ are internal. -#}
     {%- set names, widths = [], [] -%}
-    {%- for column in run_query('describe query select * from ' ~ table) if not column[0].startswith('_') -%}
+    {%- set shown = meta.get('print_columns', ['*']) | join(', ') -%}
+    {%- for column in run_query('describe query select ' ~ shown ~ ' from ' ~ table) if not column[0].startswith('_') -%}
         {%- do names.append(column[0]) -%}
     {%- endfor -%}
     {%- set query -%}
         select {% for name in names %}nvl(string(`{{ name }}`), ''){{ ', ' if not loop.last }}{% endfor %}
-        from {{ table }} order by {{ order }} limit 20
+        from {{ table }} order by {{ meta.print_by }} limit 20
     {%- endset -%}
     {%- set rows = [names, ['-'] * names | length] + run_query(query).rows | list -%}
 

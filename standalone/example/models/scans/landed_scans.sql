@@ -1,0 +1,10 @@
+-- This view plays an input that expires: it has only one load at a time. `--vars '{load: 2}'` lands the second.
+{{ config(materialized='view') }}
+select
+    load_id,
+    parcel,
+    scan,
+    is_delivery,
+    now() - make_dt_interval(0, 0, minutes_ago) as received_at
+from {{ ref('parcel_scans') }}
+where load_id = {{ var('load', 1) }}

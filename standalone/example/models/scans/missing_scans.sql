@@ -1,0 +1,2 @@
+{{ config(materialized='view') }}
+{{ resequencer.gaps_of_verdicts(ref('ordered_scans'), sequence='parcel') }}
