@@ -11,6 +11,7 @@ from pathlib import Path
 from bench import (
     adapters,
     change_log,
+    final_verdicts,
     growth,
     history,
     macro,
@@ -27,7 +28,7 @@ from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "peers", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
+    "peers", "final", "final-process", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "soak",
 ]  # fmt: skip
@@ -75,6 +76,8 @@ def _measure(
     count, large_count = arrivals or MILLION, arrivals or 2 * MILLION
     rows: dict[str, Callable[[], Iterable[Measure]]] = {
         "peers": lambda: peers.against_peers(lake, count, rounds),
+        "final": lambda: final_verdicts.against_peers(lake, count, rounds),
+        "final-process": lambda: [final_verdicts.whole_processes(lake, rounds)],
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: macro.whole_process(lake, rounds, baseline),
         "state-relation": lambda: state.of_relation(lake, count, rounds, baseline),

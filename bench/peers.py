@@ -23,7 +23,7 @@ from bench.measures import (
 )
 
 SMALL = 1000
-_LEDGER_VERDICTS = """
+LEDGER_VERDICTS = """
 select intake, disposition, unix_micros(settled_at) from {schema}.resequencer__ledger where disposition in ('released', 'bypass')
 """
 
@@ -34,7 +34,7 @@ def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
 
     def job() -> float:
         folders.append(lake.home / uuid4().hex)
-        return _job(lake, arrivals, folders[-1], AS_OF_US)
+        return job_seconds(lake, arrivals, folders[-1], AS_OF_US)
 
     sides: dict[str, Callable[[], float]] = {
         "sort": plain_sort(lake, arrivals),
@@ -42,8 +42,10 @@ def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
         "ledger": fresh_run(lake, arrivals),
     }
     times = list(in_rounds({**sides, "job": job}, rounds))
-    _check(lake, "select position, verdict, unix_micros(settled_at) from macro.ordered", folders[-1])
-    _check(lake, _LEDGER_VERDICTS.format(schema="fresh"), folders[-1])
+    check_against_job(
+        lake, "select position, verdict, unix_micros(settled_at) from macro.ordered", folders[-1]
+    )
+    check_against_job(lake, LEDGER_VERDICTS.format(schema="fresh"), folders[-1])
     for side in sides:
         pairs = [(one[side], one["job"]) for one in times]
         yield Measure(f"peers-{side}", f"the {side} over {count:,} rows", "the streaming job", pairs)
@@ -72,19 +74,21 @@ def _batch(lake: Lake, schema: str, arrivals: str, up_to: int) -> tuple[float, f
     )
     # New settings need one whole parse, which later runs skip.
     run("--select", "stg_resequencer__records")
-    own, job = run(), _job(lake, source, folder, clock * 10**6)
-    _check(lake, _LEDGER_VERDICTS.format(schema=schema), folder)
+    own, job = run(), job_seconds(lake, source, folder, clock * 10**6)
+    check_against_job(lake, LEDGER_VERDICTS.format(schema=schema), folder)
     print(f"    run {own:.1f} s, job {job:.1f} s", flush=True)
     return own, job
 
 
-def _job(lake: Lake, source: str, folder: Path, clock_us: int) -> float:
+def job_seconds(lake: Lake, source: str, folder: Path, clock_us: int) -> float:
+    """Run the streaming job, which keeps its state and its verdicts in the folder."""
     return seconds(
         partial(streaming_job.run, lake.spark, source, str(folder), BAKE_SECONDS * 10**6, clock_us)
     )
 
 
-def _check(lake: Lake, verdicts: str, folder: Path) -> None:
+def check_against_job(lake: Lake, verdicts: str, folder: Path) -> None:
+    """Stop unless a query gives the job's verdicts and times."""
     ours = lake.spark.sql(verdicts)
     theirs = lake.spark.sql(f"select position, verdict, settled_us from delta.`{folder}/verdicts`")
     if not 0 < ours.count() == theirs.count() or not ours.exceptAll(theirs).isEmpty():
