@@ -7,6 +7,16 @@
     (select apart.* from values (1) as one_row, lateral ({{ query }}) as apart)
 {%- endmacro %}
 
+{% macro lateral_before_spark_4(query) -%}
+    {#- Spark optimizes a lateral subquery once more than the query around it. Spark 4 needs fewer passes, so it is spared some. -#}
+    {%- set is_written_now = resequencer.is_building() and config.get('materialized') in ['table', 'incremental'] -%}
+    {%- if is_written_now and not run_query('select version()').rows[0][0].startswith('3.') -%}
+        ({{ query }})
+    {%- else -%}
+        {{ resequencer.lateral_subquery(query) }}
+    {%- endif -%}
+{%- endmacro %}
+
 {% macro fitted_into_view(query, text_of_user) -%}
     {#- Spark's default metastore stores 32,700 characters of a view. So a long query is written as tightly as Spark allows. -#}
     {%- if query | length < 30000 or config.get('materialized') in ['table', 'incremental'] -%}{%- do return(query) -%}{%- endif -%}

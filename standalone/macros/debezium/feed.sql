@@ -67,7 +67,7 @@
     {#- The table's unread events, with the declared columns. -#}
     {%- set events = feed.events -%}
     {%- set unread = feed.relation ~ ' where ' ~ previous_run.unread_filter -%}
-    {%- set envelopes = resequencer.lateral_subquery(resequencer.debezium_envelopes(unread, events, feed.arguments.loaded_at)) -%}
+    {%- set envelopes = resequencer.lateral_before_spark_4(resequencer.debezium_envelopes(unread, events, feed.arguments.loaded_at)) -%}
     {%- set needed = resequencer._needed_events(envelopes, events, feed.needs_all_events or previous_run.upgrade.has_only_old_rows) -%}
     {{ resequencer.lateral_subquery(resequencer.decoded_events('(' ~ needed ~ ')', events, [
         'event_hash', 'load_value', 'op', 'fields', 'table', 'log', 'position', 'row', 'detail', 'operation_rank', 'emitted_us',

@@ -6,7 +6,7 @@
           previous_run  what an incremental model has stored (previous_run.sql)
           schema        how the input's types compare with the stored ones (schema_checks.sql)
         A change is an input row. A version is a distinct change of a key. A state is the key's values as of one version.
-        lateral_subquery changes no rows. It keeps a deep stage within the limit of Spark's analyzer.
+        A lateral subquery changes no rows. It keeps a deep stage within the limit of Spark's analyzer.
         The CTEs begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
     -#}
     select * from (
@@ -60,7 +60,7 @@
     _states as (
 
         -- One row per version, with the key's values at that point and their period. A truncate adds a deleted version.
-        select * from {{ resequencer.lateral_subquery(resequencer.states_of_versions(
+        select * from {{ resequencer.lateral_before_spark_4(resequencer.states_of_versions(
             '_distinct_versions', spec.truncated_when and '_truncates', spec,
             is_ended=resequencer.is_ended_by_truncate(feed), has_unreliable_times=feed.has_unreliable_times,
             passes_truncates='bucket <= last_bucket'
