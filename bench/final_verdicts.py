@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 import json
-import os
-import subprocess
-import sys
 from collections.abc import Iterator
 from functools import partial
-from pathlib import Path
 from uuid import uuid4
 
 from bench.arrivals import BAKE_TIME, generate
-from bench.lake import ROOT, Lake, seconds
-from bench.macro import model_seconds, user_project
+from bench.lake import ROOT, Lake
+from bench.macro import model_seconds, stock_process_seconds, user_project
 from bench.measures import AS_OF, AS_OF_US, RULESETS, Measure, arrivals_table, in_rounds
 from bench.peers import LEDGER_VERDICTS, check_against_job, job_seconds
 
@@ -115,30 +111,17 @@ def whole_processes(lake: Lake, rounds: int) -> Measure:
     }
     variables = json.dumps({f"resequencer__{name}": value for name, value in settings.items()})
 
-    def run(project: Path, *flags: str) -> float:
-        command = [
-            sys.executable,
-            "-m",
-            "dbt.cli.main",
-            "run",
-            "--profiles-dir",
-            str(ROOT / "integration_tests"),
-            *flags,
-        ]
-        plain = {name: value for name, value in os.environ.items() if "SPARK" not in name}
-        return seconds(
-            partial(subprocess.run, command, cwd=project, env=plain, check=True, capture_output=True)
-        )
-
     def land_and_run() -> float:
         nonlocal sent
         generate(lake.spark, "default.process_rows", 100, SMALL // 100, first=sent + 1)
         rows = lake.spark.table("default.process_rows").where(f"sequence_number > {sent}")
         rows.selectExpr("*", f"{sent} as load").write.format("delta").mode("append").save(str(folder))
         sent += SMALL // 100
-        return run(model)
+        return stock_process_seconds(model)
 
-    times = in_rounds({"model": land_and_run, "ledger": partial(run, ledger, "--vars", variables)}, rounds)
+    times = in_rounds(
+        {"model": land_and_run, "ledger": partial(stock_process_seconds, ledger, "--vars", variables)}, rounds
+    )
     pairs = [(one["model"], one["ledger"]) for one in times]
     return Measure(
         "final-process", f"a process over {SMALL:,} new rows on dbt-spark", "the lean ledger", pairs

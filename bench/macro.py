@@ -45,6 +45,21 @@ def model_seconds(lake: Lake, project: Path) -> float:
     return lake.execution(project.name, "compile", "execute", project=project)
 
 
+def stock_process_seconds(project: Path, *flags: str) -> float:
+    """The seconds of a whole `dbt run` process on stock dbt-spark."""
+    command = [
+        sys.executable,
+        "-m",
+        "dbt.cli.main",
+        "run",
+        "--profiles-dir",
+        str(ROOT / "integration_tests"),
+        *flags,
+    ]
+    plain = {name: value for name, value in os.environ.items() if "SPARK" not in name}
+    return seconds(partial(subprocess.run, command, cwd=project, env=plain, check=True, capture_output=True))
+
+
 def table_run(lake: Lake, name: str, arrivals: str) -> partial[float]:
     """A run of `resequence` as the table `macro.<name>`."""
     return partial(model_seconds, lake, user_project(lake.home / name, _TABLE + _call(arrivals)))
@@ -92,18 +107,7 @@ def whole_process(lake: Lake, rounds: int, baseline: Path) -> Iterator[Measure]:
 
     def run(model: str, checkout: Path | None) -> float:
         project = user_project(lake.home / uuid4().hex / "ten", _TABLE + model, checkout)
-        command = [
-            sys.executable,
-            "-m",
-            "dbt.cli.main",
-            "run",
-            "--profiles-dir",
-            str(ROOT / "integration_tests"),
-        ]
-        plain = {name: value for name, value in os.environ.items() if "SPARK" not in name}
-        return seconds(
-            partial(subprocess.run, command, cwd=project, env=plain, check=True, capture_output=True)
-        )
+        return stock_process_seconds(project)
 
     sides = {"macro": partial(run, _call(rows), ROOT), "process": partial(run, f"select * from {rows}", None)}
     if baseline != ROOT:
