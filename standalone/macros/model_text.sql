@@ -14,16 +14,26 @@
 {%- endmacro %}
 
 {% macro model_filters_rows() -%}
-    {#- Whether a clause that can drop or repeat rows follows the call of resequence. -#}
+    {#- Whether a clause that can drop or repeat rows follows the call of resequence, or a join leads to it. -#}
     {%- set after_call = modules.re.findall('(?s)resequencer[.]resequence\\b.*?[}][}](.*)', resequencer._model_code()) | join -%}
     {%- set sql = modules.re.sub("(?s)'[^']*'|[{][{].*?[}][}]", '', after_call) -%}
-    {%- do return(modules.re.search('(?i)\\b(where|having|qualify|limit|join|distinct|group by)\\b', sql) is not none) -%}
+    {%- set is_joined = modules.re.search('(?i)\\bjoin\\s*[(]\\s*[{][{][-\\s]*resequencer[.]resequence', resequencer._model_code()) -%}
+    {%- do return((is_joined or modules.re.search('(?i)\\b(where|having|qualify|limit|join|distinct|group by)\\b', sql)) is not none) -%}
 {%- endmacro %}
 
 {% macro model_is_bare_call() -%}
-    {#- Whether the model ends with the call of a macro of this package, so that no select is around it. -#}
-    {%- set last_call = '(?s)[{][{][-\\s]*resequencer[.](?:(?![{][{]).)*[}][}]\\s*$' -%}
-    {%- do return(modules.re.search(last_call, resequencer._model_code()) is not none) -%}
+    {#- Whether the model's result is that of a macro of this package, with at most a `select *` around it. -#}
+    {%- set call = '[{][{][-\\s]*resequencer[.](?:(?![{][{]).)*[}][}]' -%}
+    {%- set forms = [
+        call,
+        '\\bselect\\s+[*]\\s+from\\s*[(]\\s*' ~ call ~ '\\s*[)]',
+        '\\b(\\w+)\\s+as\\s*[(]\\s*' ~ call ~ '\\s*[)]\\s*select\\s+[*]\\s+from\\s+\\1',
+    ] -%}
+    {%- do return(modules.re.search('(?is)(?:' ~ forms | join('|') ~ ')\\s*$', resequencer._model_code()) is not none) -%}
+{%- endmacro %}
+
+{% macro model_defines_column(name) -%}
+    {%- do return(modules.re.search('(?i)\\bas\\s+`?' ~ modules.re.escape(name) ~ '\\b', resequencer._model_code()) is not none) -%}
 {%- endmacro %}
 
 {% macro _model_code() -%}

@@ -55,7 +55,7 @@
 
 {% macro stop_at_gained_columns(names, fix) -%}
     {#- A further such branch. If the stored names stand in for those of a CTE, dbt's on_schema_change cannot see a new column. -#}
-    {%- if config.get('on_schema_change', 'ignore') != 'ignore' and resequencer.model_is_bare_call() -%}
+    {%- if config.get('on_schema_change', 'ignore') != 'ignore' and not resequencer.model_lists_columns() -%}
         {%- set gained -%}
             array_except(
                 json_object_keys(lower(to_json({{ resequencer.from_exact_json("'{}'", 'struct(*)') }}, map('ignoreNullFields', 'false')))),

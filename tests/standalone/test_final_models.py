@@ -84,7 +84,13 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
 
     user.models(ordered=final_config() + model())
     user.dbt("run", "--sample", "1 day")
+    (volatile,) = user.compiled(model(loaded_at="now()"))
+    with pytest.raises(Exception, match="loaded_at is the time of this query"):
+        user.rows(volatile)
     assert user.rows("select * from {s}.ordered") == []
+    user.models(ordered=final_config() + model(arrived_at="load_id"))
+    assert "No row of the input is valid" in user.refusal("run")
+    user.models(ordered=final_config() + model())
     user.dbt("run")
     (row,) = user.rows("select * from {s}.ordered where version = 3")
     assert list(row.asDict())[9:] == [
@@ -114,6 +120,8 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
             merged_by("_row_key", incremental_predicates=["DBT_INTERNAL_DEST.load_id > 1"]) + model(),
             "could store a row twice",
         ),
+        (final_config() + f"select * from range(0) join ({model()})", "must store all of the macro's rows"),
+        (final_config() + model(tiebreak="_metadata.file_name"), "an argument cannot be _metadata.file_name"),
     ]:
         user.models(ordered=text)
         assert said in user.refusal("run")
@@ -199,3 +207,37 @@ def test_slim_ci_selects_a_changed_bake_time_and_continues_a_clone(user):
     query = "select version, settled_run from {} order by 1"
     assert user.rows(query.format("{s}_ci.ordered")) == [(1, 1), (3, 2)]
     assert user.rows(query.format("{s}.ordered")) == [(1, 1), (3, None)]
+
+
+@pytest.mark.long(part="standalone")
+def test_incremental_final_verdicts_after_restarted_loads_and_with_a_wrapped_cte(user):
+    def models(loaded_at, arrived_at="timestamp_seconds(load_id)"):
+        of_cte = call(
+            "resequence", "'events'", **ARGUMENTS | {"arrived_at": arrived_at, "loaded_at": "version"}
+        )
+        user.models(
+            restarted=final_config()
+            + call("resequence", table, **ARGUMENTS | {"loaded_at": loaded_at}, total=3),
+            wrapped=merged_by("_row_key", on_schema_change="append_new_columns")
+            + f"with events as (select * from {user.schema}.events), final as ({of_cte}) select *, 1 as own from final",
+        )
+
+    table = user.append("events", COLUMNS, [(7, 2, "a", 500), (9, 0, "b", 500)])
+    models("load_id", arrived_at="status")
+    assert "No row of the input is valid" in user.errors("run")["wrapped"]
+    models("load_id + 1000")
+    user.replace("events", COLUMNS, [(8, 1, "c", 1)])
+    user.dbt("run")
+
+    user.replace("events", f"{COLUMNS}, gained int", [(8, 2, "d", 2, 5)])
+    assert "The input has the new column gained" in user.errors("run")["wrapped"]
+    user.rows("alter table {s}.wrapped add columns (gained int)")
+    user.dbt("run", "--select", "wrapped")
+    assert user.rows("select version, gained from {s}.wrapped order by 1") == [(1, None), (2, 5)]
+    (gaps,) = user.compiled(call("gaps_of_verdicts", "ref('restarted')", sequence="order_id"))
+    assert [row[:3] for row in user.rows(f"{gaps} order by 1, 2")] == [
+        (7, 1, 1),
+        (7, 3, 3),
+        (8, 3, 3),
+        (9, 1, 3),
+    ]

@@ -125,6 +125,21 @@ def test_incremental_verdicts_agree_with_the_oracle_and_stay(user, names):
             assert {row.settled_run for row in now_settled - settled[name]} <= {run + 1}
             settled[name] = now_settled
 
+    if "baked" in names:
+        again = call(
+            "resequence",
+            "ref('baked')",
+            sequence="id",
+            number="n",
+            arrived_at="timestamp_micros(_arrived_us)",
+            prefix="again_",
+        )
+        (query,) = user.compiled(again)
+        lateness = user.rows(
+            f"select lateness_ms, again_lateness_ms from ({query}) where lateness_ms + again_lateness_ms > 0"
+        )
+        assert {row[0] - row[1] for row in lateness} == {0}
+
     def assert_summaries(name, count):
         summaries = {"sequence_status": "status_of_verdicts", "missing_numbers": "gaps_of_verdicts"}
         queries = user.compiled(

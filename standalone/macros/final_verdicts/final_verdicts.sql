@@ -52,7 +52,7 @@
         arrived_us as {{ names.arrived_us }},
         if(own_rejection is null and arrived_us = ending.arrival.us and announced_last = ending.number, announced_last, null)
             as {{ names.last_number }},
-        if(rejection is null and {{ rule.start }} is null, total, null) as {{ names.total }},
+        {{ resequencer.unannounced_total(rule, 'total') }} as {{ names.total }},
         {{ rule.start }} as {{ names.start }},
         {{ previous_run.run + 1 }}L as {{ names.run }},
         greatest({{ resequencer.load_for_cursor('load', 'load_type') }}, {{ previous_run.cursor.reached | tojson }})

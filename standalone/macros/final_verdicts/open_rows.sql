@@ -52,7 +52,8 @@
     _with_facts as (
 
         select
-            input_row, sequence_key, sequence_hash, number, is_last, total, fault, load, load_type, row_key, is_held, arrival,
+            input_row, sequence_key, sequence_hash, number, is_last, total, fault, load_type, row_key, is_held, arrival,
+            if(is_new, load, null) as load,
             not is_history as is_open,
             -- The effective arrival: a new row counts from the stored clock, so that it cannot change the past.
             if(is_new and arrived_us < {{ clock }}, {{ clock }}, arrived_us) as arrived_us,
@@ -73,6 +74,7 @@
     )
 
     -- Rows with one effective arrival are in the order of their runs. An earlier announcement comes before all of them.
+    -- `if(false, …)` is a null of the right type.
     select
         input_row, sequence_key, sequence_hash, number, arrived_us, is_last, total, clock_us, fault,
         load, load_type, row_key, is_held, is_open, highest_released, released_count,

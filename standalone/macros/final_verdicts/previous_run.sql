@@ -17,7 +17,11 @@
     {%- if stored.run -%}{%- do resequencer._check_continuation(stored, hashes, rule) -%}{%- endif -%}
 
     {%- set schema = resequencer.input_schema(relation, rule, names, types) -%}
-    {%- do resequencer.check_final_model(names, schema.names) -%}
+    {%- do resequencer.check_final_model(rule, names, schema.names) -%}
+    {#- A failure is final, so a wrong argument stops the first run. read_rows makes this check for a CTE. -#}
+    {%- if stored.run == 0 and not resequencer.is_partial_run() -%}
+        {%- do resequencer.check_valid_rows(relation, rule, stops=resequencer.is_incremental_model(), is_first_run=true) -%}
+    {%- endif -%}
     {%- set equal_runs = [stored] | selectattr('input_config_hash', 'eq', hashes.input_config_hash) | list -%}
     {%- set cursor = resequencer.load_cursor(relation, rule.loaded_at, rule.lookback, equal_runs, follows_all_loads=true) -%}
 

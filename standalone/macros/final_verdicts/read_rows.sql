@@ -9,15 +9,25 @@
     {%- set names, cursor, schema = previous_run.names, previous_run.cursor, previous_run.schema -%}
     {%- set load = resequencer.load_number(rule.loaded_at) -%}
     {%- set checked_load -%}
-        case {{ resequencer.stop_at_changed_input(schema) }} when true then {{ load }} end
+        case
+            {{ resequencer.stop_at_changed_input(schema) }}
+            when typeof({{ rule.loaded_at }}) = 'timestamp' and {{ load }} = unix_micros(now()) then raise_error(
+                'The argument loaded_at is the time of this query, so every run would store all rows again.'
+                || ' Fix: give a load time or a load number that is stored with each row.'
+            )
+            else {{ load }}
+        end
     {%- endset -%}
-    {{ resequencer.typed_rows(relation ~ ' where ' ~ previous_run.unread_filter, rule, schema.input_row, {
+    select * from ({{ resequencer.typed_rows(relation ~ ' where ' ~ previous_run.unread_filter, rule, schema.input_row, {
         'load': checked_load,
         'load_type': 'typeof(' ~ rule.loaded_at ~ ')',
         'is_stored': 'false',
         'row_key': 'string(null)',
         'is_held': 'false',
-    }) }}
+    }) }})
+    {%- if previous_run.run == 0 and resequencer.is_incremental_model() and not resequencer.can_be_queried(relation) %}
+    where not {{ resequencer.error_without_valid_rows(relation, rule) }}
+    {%- endif %}
     {%- if previous_run.exists %}
     union all
     {#- Unlike the partition column `verdict`, `settled_run` lets Spark skip files for both conditions. #}

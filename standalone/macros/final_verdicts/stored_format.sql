@@ -7,7 +7,7 @@
     {#-
         The added columns, by their names in the macros. docs/final-verdicts.md describes the public ones.
           number         the row's number
-          total          its total, with start='auto'
+          total          see unannounced_total
           arrived_us     its effective arrival
           last_number    the sequence's last number, in the row that announced it
           start          the argument start, or null for 'auto'

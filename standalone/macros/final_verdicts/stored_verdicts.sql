@@ -21,7 +21,7 @@
         select
             {{ resequencer.sequence_key_of(sequence) }} as sequence_key,
             {{ resequencer.lacks_sequence(sequence) }} as lacks_sequence,
-            {{ resequencer.expected_end(end) }} as expected_end,
+            {{ resequencer.expected_end(end) }} as given_end,
             {{ names.number }} as number,
             {{ names.arrived_us }} as arrival,
             {{ names.verdict }} as verdict,
@@ -29,7 +29,8 @@
             unix_micros({{ names.settled_at }}) as ready_us,
             {{ names.release_position }} as release_position,
             {{ names.start }} as start,
-            {{ names.total }} as expected_parts,
+            {{ names.total }} as unannounced_total,
+            {{ names.reason }} <=> 'before_start' as is_before_start,
             {{ names.last_number }} as announced_last
         from {{ relation }}
 
@@ -57,7 +58,8 @@
     {%- for row in run_query('select ' ~ names.last_run ~ ' from ' ~ relation ~ ' limit 1').rows -%}
         {%- set stored = fromjson(row[0])[resequencer.run_fact_keys().definition] -%}
         {%- do resequencer.check_argument(
-            stored['sequence'] == resequencer.definition_hash(sequence), 'sequence', sequence or none, 'that of the model ' ~ relation
+            stored['sequence'] == resequencer.definition_hash(sequence), 'sequence', sequence or none,
+            'written as in the call of resequence in ' ~ relation
         ) -%}
     {%- endfor -%}
 {%- endmacro %}

@@ -77,12 +77,13 @@
             *,
             rejection is null and not min(if(rejection is null, number, null)) over higher <=> number as is_first_copy,
             {{ overtaken_us }} as overtaken_us,
-            number <= {{ highest_released }} or
             {% if rule.bake_us == 0 -%}
-            min(if(rejection is null, arrival, null)) over higher < arrival
-            and {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= arrived_us as is_late
+            number <= {{ highest_released }} or (
+                min(if(rejection is null, arrival, null)) over higher < arrival
+                and {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= arrived_us
+            ) as is_late
             {%- else -%}
-            {{ resequencer._timer_end(overtaken_us, rule, earlier) }} <= arrived_us as is_late
+            number <= {{ highest_released }} or {{ resequencer._timer_end(overtaken_us, rule, earlier) }} <= arrived_us as is_late
             {%- endif %}
         from _bounded
         window higher as ({{ in_sequence }} order by number desc, arrival rows between unbounded preceding and 1 preceding)

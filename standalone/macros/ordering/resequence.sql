@@ -12,9 +12,8 @@
         {{- resequencer.final_verdicts(relation, rule, resequencer.previous_verdict_run(relation, rule)) -}}
     {%- else -%}
         {{- resequencer._verdicts_of_whole_input(relation, rule) -}}
+        {%- do resequencer.check_valid_rows(relation, rule) -%}
     {%- endif -%}
-    {#- A failure in a model with loaded_at is final, so a wrong argument stops its first build. -#}
-    {%- do resequencer.check_valid_rows(relation, rule, stops=loaded_at and resequencer.is_incremental_model()) -%}
 {%- endmacro %}
 
 {% macro verdict_columns(prefix, position) -%}

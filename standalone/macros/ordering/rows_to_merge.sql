@@ -14,7 +14,8 @@
     {%- endif -%}
     {%- set stored_names = resequencer.types_of_own_table(row_key) | list -%}
     {%- set final = resequencer.verdict_names(prefix) -%}
-    {%- if (',' ~ row_key ~ ',' ~ final.settled_run ~ ',' ~ final.number ~ ',') in stored_names | join(',') -%}
+    {#- An input may be a model of final verdicts, too. Its columns stand before this model's own. -#}
+    {%- if final.verdict in stored_names and final.last_run in stored_names[stored_names.index(final.verdict):] -%}
         {%- do resequencer.check_argument(false, 'loaded_at', none, 'given, because ' ~ model.name ~ ' has stored final verdicts') -%}
     {%- endif -%}
     {%- set stored = stored_names | reject('in', added) | list -%}

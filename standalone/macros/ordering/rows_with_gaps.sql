@@ -11,7 +11,11 @@
         select
             *,
             coalesce(start, min(if(verdict = 'released', number, null)) over whole) as first_number,
-            coalesce(last_announced, max(if(lacks_sequence, null, expected_end)) over whole) as last_number,
+            coalesce(
+                last_announced,
+                max(if(lacks_sequence, null, given_end)) over whole,
+                max(if(is_before_start, try_add(start, unannounced_total - 1), null)) over whole
+            ) as last_number,
             max(if(verdict = 'released', number, null)) over whole as highest_released
         from ({{ verdicts }})
         window whole as ({{ in_order }} rows between unbounded preceding and unbounded following)
@@ -58,28 +62,41 @@
 {% macro verdicts_for_gaps(relation, rule, end) -%}
     {#-
         judged_rows, with these further columns. A model of final verdicts gives the same ones from its stored rows.
-          start, expected_end, expected_parts  the arguments start and end, and the total of a sequence with start='auto'
-          last_announced, announced_us         the last number that a row has announced, and when
-          reaches                              the highest number that has arrived together with this one
+          start, given_end              the arguments start and end. `start` is null for 'auto' with a bake time
+          unannounced_total             see that macro
+          last_announced, announced_us  the last number that a row has announced, and when
+          reaches                       the highest number that has arrived together with this one
     -#}
     {%- set total = rule.given.total -%}
-    {#- A constant total holds even for a sequence in which no row can announce it. -#}
-    {%- if end is none and modules.re.fullmatch('[1-9][0-9]*', total | string) and rule.given.start != 'auto' -%}
-        {%- set end = 'try_add(' ~ rule.start ~ ', ' ~ total ~ ' - 1)' -%}
-    {%- endif -%}
     {%- set typed = resequencer.typed_rows(relation, rule, more={
-        'expected_end': resequencer.expected_end(end),
+        'given_end': resequencer.expected_end(end),
         'given_total': resequencer.exact_bigint('string(' ~ (total or 'null') ~ ')'),
     }) -%}
     select
         *,
         {{ rule.start }} as start,
-        {% if rule.given.start == 'auto' %}if(rejection is null, given_total, null){% else %}bigint(null){% endif %} as expected_parts,
+        given_end,
+        {{ resequencer.unannounced_total(rule, 'given_total') }} as unannounced_total,
         ending.number as last_announced,
         ending.arrival.us as announced_us,
         if(verdict = 'released', accepted_count, null) as release_position,
+        reason <=> 'before_start' as is_before_start,
         number as reaches
     from ({{ resequencer.judged_rows(typed, rule) }})
+{%- endmacro %}
+
+{% macro unannounced_total(rule, total) -%}
+    {#-
+        SQL over judged_rows: the total of a row that cannot announce a last number. With start='auto', it still counts the parts.
+        A constant total also holds for a sequence whose rows all lie before the start.
+    -#}
+    {%- if rule.given.start == 'auto' -%}
+        if(rejection is null, {{ total }}, null)
+    {%- elif modules.re.fullmatch('[0-9]+', rule.given.total | string) -%}
+        if(reason = 'before_start', {{ total }}, null)
+    {%- else -%}
+        bigint(null)
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro expected_end(end) -%}

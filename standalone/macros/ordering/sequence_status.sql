@@ -38,7 +38,7 @@
             coalesce(sum(gap_below.range_end - gap_below.range_start + 1), 0)
             + coalesce(sum(gap_to_last.range_end - gap_to_last.range_start + 1), 0) as missing_count,
             max(last_number) as last_number,
-            max(if(number <= last_number, expected_parts, null)) as expected_parts,
+            max(if(number <= last_number and not is_before_start, unannounced_total, null)) as expected_parts,
             -- A model of final verdicts may have deleted released rows.
             count_if(is_first_copy and number <= last_number) + coalesce(max(release_position), 0) - count(release_position)
                 as received_count,

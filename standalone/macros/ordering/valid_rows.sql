@@ -1,9 +1,11 @@
-{% macro check_valid_rows(relation, rule, stops=false) -%}
+{% macro check_valid_rows(relation, rule, stops=false, is_first_run=false) -%}
     {#-
         Warns if the input has rows and none is valid. A result that would not show the failures `stops` instead.
-        Returns whether it could check.
+        Only a build that creates the model checks, unless the caller knows that it `is_first_run`. Returns whether it could check.
     -#}
-    {%- if not resequencer.can_check_input(relation, rule.sequence + [rule.number, rule.arrived_at, rule.is_last, rule.total]) -%}
+    {%- set expressions = rule.sequence + [rule.number, rule.arrived_at, rule.is_last, rule.total] -%}
+    {%- set can_check = resequencer.can_be_queried if is_first_run else resequencer.can_check_input -%}
+    {%- if not can_check(relation, expressions) -%}
         {%- do return(false) -%}
     {%- endif -%}
     {%- set faults = resequencer._faults_of_rows(relation, rule) -%}
@@ -31,7 +33,7 @@
 {% macro _advice(rule) -%}
     {#- SQL over typed_rows for the error. It is null for a valid row. -#}
     {%- set whole_numbers, number = 'give whole numbers in the argument number, such as ', rule.number -%}
-    {%- set and_start = '. If they do not begin at 1, also give the argument start.' -%}
+    {%- set and_start = ". If they do not begin at 1, also give start='auto' or the first number." -%}
     'No row of the input is valid. Fix: ' || case
     {%- for condition, fix in {
         "fault = 'no_arrival_time'":
