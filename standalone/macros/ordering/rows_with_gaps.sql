@@ -61,7 +61,8 @@
 
 {% macro verdicts_for_gaps(relation, rule, end) -%}
     {#-
-        judged_rows, with these further columns. A model of final verdicts gives the same ones from its stored rows.
+        Some columns of judged_rows, and those below. With all of them, Spark would infer constraints for minutes.
+        A model of final verdicts gives the same ones from its stored rows.
           start, given_end              the arguments start and end. `start` is null for 'auto' with a bake time
           unannounced_total             see that macro
           last_announced, announced_us  the last number that a row has announced, and when
@@ -73,9 +74,8 @@
         'given_total': resequencer.exact_bigint('string(' ~ (total or 'null') ~ ')'),
     }) -%}
     select
-        *,
+        sequence_hash, sequence_key, lacks_sequence, number, arrival, verdict, is_first_copy, ready_us, fault, number_type, given_end,
         {{ rule.start }} as start,
-        given_end,
         {{ resequencer.unannounced_total(rule, 'given_total') }} as unannounced_total,
         ending.number as last_announced,
         ending.arrival.us as announced_us,
