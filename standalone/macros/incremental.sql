@@ -4,8 +4,8 @@
 {%- endmacro %}
 
 {% macro is_incremental_run() -%}
-    {#- is_incremental() fails in a unit test that has no `this`. -#}
-    {%- do return(this is not none and is_incremental()) -%}
+    {#- is_incremental() fails in a unit test that has no `this`, and in a data test on Iceberg. -#}
+    {%- do return(this is not none and model.resource_type != 'test' and is_incremental()) -%}
 {%- endmacro %}
 
 {% macro is_partial_run() -%}
