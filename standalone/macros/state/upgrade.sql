@@ -15,7 +15,7 @@
     {%- set old_runs = stored_runs | selectattr('input_config_hash', 'none') | list -%}
     {%- do return({
         'has_old_rows': old_runs | length > 0,
-        'has_only_old_rows': old_runs | length == stored_runs | length == 1 and not resequencer.is_partial_run(),
+        'has_only_old_rows': old_runs | length == 1 and stored_runs | length == 1 and not resequencer.is_partial_run(),
     }) -%}
 {%- endmacro %}
 
