@@ -74,9 +74,9 @@
 {% macro hides_stored_rows(key, safe_predicates=[]) -%}
     {#- Whether a predicate of the merge does more than repeat the comparison of a key column, and is not known to be safe. -#}
     {%- set predicates = resequencer._configured_list('incremental_predicates') + resequencer._configured_list('predicates') -%}
-    {%- set safe = resequencer._plain_names(safe_predicates) | map('replace', ' ', '') | list -%}
-    {%- for predicate in resequencer._plain_names(predicates) if predicate | replace(' ', '') not in safe -%}
-        {%- set sides = modules.re.findall('^dbt_internal_\\w+[.](\\w+) *(?:=|<=>) *dbt_internal_\\w+[.](\\w+)$', predicate) -%}
+    {%- set safe = resequencer._plain_predicates(safe_predicates) -%}
+    {%- for predicate in resequencer._plain_predicates(predicates) if predicate not in safe -%}
+        {%- set sides = modules.re.findall('^dbt_internal_\\w+[.](\\w+)(?:=|<=>)dbt_internal_\\w+[.](\\w+)$', predicate) -%}
         {%- if not (sides and sides[0][0] == sides[0][1] and sides[0][0] in resequencer._plain_names(key)) -%}
             {%- do return(true) -%}
         {%- endif -%}
@@ -128,4 +128,17 @@
 
 {% macro _plain_names(names) -%}
     {%- do return(names | map('replace', '`', '') | map('trim') | map('lower') | list) -%}
+{%- endmacro %}
+
+{% macro _plain_predicates(predicates) -%}
+    {#- Case, white space and backticks count only inside a text. -#}
+    {%- set plain = [] -%}
+    {%- for predicate in predicates -%}
+        {%- set pieces = [] -%}
+        {%- for piece in predicate.split("'") -%}
+            {%- do pieces.append(piece if loop.index is even else modules.re.sub('[\\s`]', '', piece | lower)) -%}
+        {%- endfor -%}
+        {%- do plain.append(pieces | join("'")) -%}
+    {%- endfor -%}
+    {%- do return(plain) -%}
 {%- endmacro %}

@@ -116,9 +116,9 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
             final_config() + f"select * from ({model()}) where verdict = 'released'",
             "must store all of the macro's rows",
         ),
-        (
-            merged_by("_row_key", incremental_predicates=["DBT_INTERNAL_DEST.load_id > 1"]) + model(),
-            "could store a row twice",
+        *(
+            (merged_by("_row_key", incremental_predicates=[predicate]) + model(), "could store a row twice")
+            for predicate in ("DBT_INTERNAL_DEST.load_id > 1", "DBT_INTERNAL_DEST.verdict = 'PENDING'")
         ),
         (final_config() + f"select * from range(0) join ({model()})", "must store all of the macro's rows"),
         (final_config() + model(tiebreak="_metadata.file_name"), "an argument cannot be _metadata.file_name"),
@@ -133,7 +133,6 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
     assert user.rows("select * from {s}.ordered order by _row_key") == stored
 
 
-@pytest.mark.long(part="standalone")
 def test_incremental_final_verdicts_of_a_cte_a_prefix_and_changed_columns(user):
     def land(*rows):
         user.rows("drop table if exists {s}.events")
