@@ -101,7 +101,7 @@ class _Decision:
             by_flag = item.key if item.arrival.is_last else None
             total = item.arrival.sequence_total
             by_total = None
-            if self.numbered and total is not None and ruleset.start != "auto":
+            if self.numbered and total and ruleset.start != "auto":
                 by_total = ruleset.start + (total - 1) * ruleset.step
                 by_total = by_total if by_total < 2**63 else None
             declared = {number for number in (by_flag, by_total, last) if number is not None}

@@ -207,7 +207,7 @@ class SpanningBuffer(LinkedBuffer):
         """A last flag declares the end of the span. A total counts numbers."""
         declared = {self.reach(message)} if message.arrival.is_last else set()
         total = message.arrival.sequence_total
-        return declared if total is None or self.start is None else declared | {self.start + total - 1}
+        return declared if not total or self.start is None else declared | {self.start + total - 1}
 
     def make_ready(self, message: Message, now_us: int) -> None:
         """A span that is now entirely at or below the threshold is a duplicate."""

@@ -285,14 +285,14 @@ class NumberedBuffer(BakingBuffer):
     def declared_lasts(self, message: Message) -> set[int]:
         """A last flag declares the message's own number. A total declares ``start + (total - 1) * step``.
 
-        A total of 0 declares an empty sequence. A total is ignored if the result exceeds 64 bits, or with
+        A total of 0 is unknown. A total is ignored if the result exceeds 64 bits, or with
         ``start: auto``, where the first number is unknown.
         """
         declared: set[int] = set()
         total = message.arrival.sequence_total
         if message.arrival.is_last:
             declared.add(message.number)
-        if total is not None and self.start is not None:
+        if total and self.start is not None:
             last_number = self.start + (total - 1) * self.ruleset.step
             if last_number <= HIGHEST:
                 declared.add(last_number)

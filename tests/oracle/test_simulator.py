@@ -329,10 +329,10 @@ def test_under_auto_only_the_flag_declares_a_last() -> None:
     assert result.closed_at_us == 10
 
 
-def test_a_total_of_zero_closes_at_once() -> None:
+def test_a_total_of_zero_is_unknown() -> None:
     result = one_run(INFINITE, arrival(1, 3, total=0))
-    assert brief(result) == [("after_last", 3)]
-    assert result.closed_at_us == 3
+    assert result.verdicts == one_run(INFINITE, arrival(1, 3)).verdicts
+    assert result.closed_at_us is None
 
 
 def test_a_last_declared_at_the_moment_of_release_is_judged_in_event_order() -> None:
