@@ -114,7 +114,7 @@ final as (
             when raised is not null then raised
             when is_last_text is not null and is_last is null
                 then concat('is_last is neither true nor false: ', left(is_last_text, 200))
-            when sequence_total_text is not null and coalesce(sequence_total, 0) < 1
+            when sequence_total_text is not null and coalesce(sequence_total, -1) < 0
                 then concat('sequence_total is not a positive whole number of 64 bits: ', left(sequence_total_text, 200))
             when properties_text is not null and properties is null
                 then concat('properties are not an object of texts: ', left(properties_text, 200))
@@ -123,7 +123,8 @@ final as (
         coalesce(nullif(given_message_id, ''), {{ generated_message_id(input.identity ~ ', intake, place') }}) as message_id,
         sequence_id,
         sequence_number,
-        sequence_total,
+        -- Spring sends 0 if it does not know the size.
+        nullif(sequence_total, 0) as sequence_total,
         coalesce(is_last, false) as is_last,
         arrived_at,
         arrived_at_text,

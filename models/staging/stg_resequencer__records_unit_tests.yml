@@ -103,7 +103,7 @@ unit_tests:
         total_fraction,,,false,,sequence_total is not a positive whole number of 64 bits: 12.5
         total_too_large,,,false,,sequence_total is not a positive whole number of 64 bits: 9223372036854775808
         total_word,,,false,,sequence_total is not a positive whole number of 64 bits: twelve
-        total_zero,,0,false,,sequence_total is not a positive whole number of 64 bits: 0
+        total_zero,,,false,,
         numbers,9007199254740993,,true,,
         texts,012.0,,true,,
         perhaps,,,false,,is_last is neither true nor false: perhaps

@@ -147,7 +147,7 @@ class Fuzzer:
             (missing, "sequence_number", [None, ""]),
             (no_time, "arrived_at", [[], {}, True, 1, 1.5, None, "", "x", "2026-02-30T00:00:00Z", "2026-13-01", "9" * 50, "10:00"]),
             (undecodable, "is_last", [[], {}, "x", 2, -1, "perhaps"]),
-            (undecodable, "sequence_total", [[], {}, "x", 0, -1, 1.5, 2**63, True, 10**100]),
+            (undecodable, "sequence_total", [[], {}, "x", -1, 1.5, 2**63, True, 10**100]),
             (undecodable, "properties", [1, True, "x", "[1]"]),
             ("failure/missing_sequence_id", "sequence_id", [None, ""]),
             ("released", "sequence_id", [[1], {"a": {"b": None}}, 1, 1.5, True, 10**60]),

@@ -49,7 +49,7 @@ def draw_events(rule, count):
         for n in numbers:
             is_last = "is_last" in RULES[rule] and draw.random() < (0.5 if n == length else 0.1)
             has_total = "total" in RULES[rule] and draw.random() < 0.15
-            total = draw.choice([length, draw.randint(1, 9)]) if has_total else None
+            total = draw.choice([length, draw.randint(0, 9)]) if has_total else None
             second = begin + n // 2 + draw.randrange(spread)
             events.append(Event(len(events), f"s{sequence}", n, second, is_last, total))
     return events

@@ -190,7 +190,7 @@ def sequences(draw: st.DrawFn, mode: str, rulesets: list[Ruleset], run_count: in
     for message in messages:
         # An invalid total fails before ordering. A total that leads beyond 64 bits declares nothing.
         total = message.sequence_total if isinstance(message, Arrival) else None
-        if total is not None and not 1 <= total <= highest_total(ruleset):
+        if total is not None and not 0 <= total <= highest_total(ruleset):
             continue
         landed[draw(st.integers(0, run_count - 1))].append(message)
     dropped: list[list[Drop]] = [[] for _ in range(run_count)]

@@ -71,7 +71,7 @@
     {%- set total = rule.given.total -%}
     {%- set typed = resequencer.typed_rows(relation, rule, more={
         'given_end': resequencer.expected_end(end),
-        'given_total': resequencer.exact_bigint('string(' ~ (total or 'null') ~ ')'),
+        'given_total': 'nullif(' ~ resequencer.exact_bigint('string(' ~ (total or 'null') ~ ')') ~ ', 0)',
     }) -%}
     select
         sequence_hash, sequence_key, lacks_sequence, number, arrival, verdict, is_first_copy, ready_us, fault, number_type, given_end,

@@ -4,7 +4,7 @@
         `more` has further columns as {name: SQL over the input}.
     -#}
     select
-        input_row, sequence_key, number, arrived_us, is_last, total, clock_us, lacks_sequence,
+        input_row, sequence_key, number, arrived_us, is_last, nullif(written_total, 0) as total, clock_us, lacks_sequence,
         {%- for name in more %} {{ name }},{% endfor %}
         -- Sorting by a hash first is faster.
         {{ resequencer.hash_of_key('sequence_key') }} as sequence_hash,
@@ -12,7 +12,7 @@
         struct(arrived_us as us, tiebreak, number, xxhash64(string(input_row)) as row_hash) as arrival,
         case
             when is_last_text is not null and is_last is null then 'undecodable'
-            when total_text is not null and coalesce(total, 0) < 1 then 'undecodable'
+            when total_text is not null and coalesce(written_total, -1) < 0 then 'undecodable'
             when arrived_us is null then 'no_arrival_time'
             when lacks_sequence then 'missing_sequence_id'
             when coalesce(number_text, '') = '' then 'missing_key'
@@ -28,7 +28,7 @@
         select
             *,
             {{ resequencer.exact_bigint('number_text') }} as number,
-            {{ resequencer.exact_bigint('total_text') }} as total,
+            {{ resequencer.exact_bigint('total_text') }} as written_total,
             try_cast(is_last_text as boolean) as is_last,
             {{ resequencer.microseconds_of_time('arrived_at') }} as arrived_us,
             coalesce({{ resequencer.microseconds_of_time('clock') }}, raise_error('The argument as_of is not a valid time.')) as clock_us

@@ -264,7 +264,7 @@ SPRING = peer(5, {
     **sequence("complete", (2, 1), (1, 2), (4, 3), (3, 9), each=of(4), **WHOLE),
     **sequence("repeated", (3, 1), (2, 2), (2, 3), (1, 4), each=of(3), **WHOLE),
     **sequence("partial", (4, 1), (2, 2), (1, 3), (3, 9), each=of(4)),
-    **sequence("unbounded", (3, 1), (1, 2), (2, 3), (5, 4), (4, 9)),
+    **sequence("unbounded", (3, 1), (1, 2), (2, 3), (5, 4), (4, 9), each=of(0)),
     **sequence("gaps", (6, 1), (2, 2), (1, 3), (5, 4), (4, 9), each=of(6)),
     **sequence("other_size", (2, 1, of(4)), (1, 2, of(5))),
     **sequence("wrong_size", (4, 1), each=of(2)),
