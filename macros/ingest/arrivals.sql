@@ -92,7 +92,7 @@
         others.
     -#}
     {%- set is_invalid = files and first_invalid_column(resolve_field_types(fields), fields) is not none -%}
-    {%- do check_registry_frames(landing, files, is_invalid) if landing.format == 'kafka' -%}
+    {%- do check_registry_frames(landing, files, fields, is_invalid) if landing.format == 'kafka' -%}
 
     {%- set needs_names = is_invalid and landing.format not in ['text', 'table'] -%}
     {%- do check_columns(fields, _landed_field_names(landing, files) if needs_names else []) -%}

@@ -37,10 +37,11 @@
     (startswith(value, X'00') and length(value) >= 5)
 {%- endmacro %}
 
-{% macro check_registry_frames(landing, ranges, lacks_fields) -%}
+{% macro check_registry_frames(landing, ranges, fields, lacks_fields) -%}
     {#-
-        Reports framed values that no setting decodes.
-        That is an error if the settings need their fields (`lacks_fields`).
+        Reports framed values that no setting decodes. That is an error if the settings need their fields.
+        `fields` has the known fields, and `lacks_fields` tells that a mapped one is not among them.
+        One such value among others may be a bad record, which must not block the topic.
     -#}
     {%- set value, framed_count = landing.value or {}, ranges | sum('framed') -%}
     {%- set are_all = framed_count == ranges | sum('value_count') -%}
@@ -53,10 +54,12 @@
                 ' If the values have no frame, set value.framed: false' -%}
         {%- else -%}
             {%- set remedy = 'to decode them, set ' ~ landing.setting
-                ~ '.value to {registry: {url: …}} or {format: json}, or see ' ~ manual_page('kafka') -%}
+                ~ '.value to {registry: {url: …}} or {format: json}. If the topic also has plain JSON, give both fields. See '
+                ~ manual_page('kafka') -%}
         {%- endif -%}
 
-        {%- if value or lacks_fields or (are_all and _needs_sequence_number_field()) -%}
+        {%- set needs_fields = _maps_value_fields(fields) or _needs_sequence_number_field() -%}
+        {%- if value or lacks_fields or (needs_fields and (are_all or framed_count > 1)) -%}
             {%- do setting_error(landing.setting, problem, remedy) -%}
         {%- endif -%}
         {%- do exceptions.warn(landing.setting ~ ' ' ~ problem ~ '. Fix: ' ~ remedy ~ '.') -%}
@@ -72,6 +75,13 @@
         or 'value_base64' in settings().columns | string
         or value.framed is false
     ) -%}
+{%- endmacro %}
+
+{% macro _maps_value_fields(fields) -%}
+    {#- Whether resequencer__columns uses a field that Kafka does not supply. An expression also has words that name no field. -#}
+    {%- set keywords = expression_names() | reject('in', fields) | list -%}
+    {%- set supplied = kafka_fields() | list + stored_time_fields() | list + ['sequence_id', 'body', 'properties', 'arrived_at'] -%}
+    {%- do return(mapped_field_names() | reject('in', keywords) | map('lower') | reject('in', supplied) | list | length > 0) -%}
 {%- endmacro %}
 
 {% macro _needs_sequence_number_field() -%}

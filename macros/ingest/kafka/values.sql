@@ -22,7 +22,7 @@
 {%- endmacro %}
 
 {% macro _checked_values(landing, ranges, view) -%}
-    {%- do check_registry_frames(landing, ranges, false) -%}
+    {%- do check_registry_frames(landing, ranges, {}, false) -%}
 
     {%- set records = with_schema_ids(view, reads_headers=landing.value.registry | length > 0) -%}
     {%- set decoded = _decoded_values(records, kafka_value_decoders(landing.value, records)) -%}

@@ -199,6 +199,19 @@ def test_local_schemas_with_and_without_a_frame(project, broker, tmp_path, forma
     assert [json.loads(row.body) for row in rows] == [VALUES[0], *VALUES]
 
 
+def test_a_topic_that_moves_to_a_registry_stops_the_run(project, broker, registry):
+    project.start_spark()
+    fill(broker, "moved", b'{"version": 7}')
+    landing = broker.landing(subscribe="moved")
+    project.variables = {"landing": landing, "columns": {"sequence_number": "version"}}
+    project.run(*ARRIVALS)
+    framed = [serialized(registry, "avro", version) for version in (0, 1)]
+    broker.send("moved", *((0, "a", one) for one in (b'{"version": 8}', *framed)))
+    assert "has 2 new values that begin with a schema registry's frame" in project.refusal(*ARRIVALS)
+    landing["value"] = {"registry": {"url": registry}, "format": "json"}
+    assert [row[0] for row in project.ingest("sequence_number")] == ["7", "8", "0", "1"]
+
+
 NESTED = """
     syntax = "proto3"; package shop;
     message Order {
