@@ -61,7 +61,7 @@
 
     {%- set lost, gained = earlier_types | reject('in', paired) | list, types | reject('in', paired) | list -%}
     {%- set matches = _matching_rows(current, earlier, pairs) -%}
-    {%- if _cast_separates_rows(current, earlier, pairs, matches.count) -%}
+    {%- if _cast_separates_rows(current, earlier, pairs) -%}
         {%- do return(_comparison_by_option(current, earlier, earlier_types, types)) -%}
     {%- elif not matches.count or not (matches.are_ambiguous or (lost and gained)) -%}
         {%- do return((earlier, pairs)) -%}
@@ -107,13 +107,27 @@
     {%- do return(query_error(query) is none and run_query(query).rows[0][0]) -%}
 {%- endmacro %}
 
-{% macro _cast_separates_rows(current, earlier, pairs, count) -%}
-    {#- Whether rows that the other columns identify differ in a cast one. A new unit does that, and may still leave a 0 unchanged. -#}
-    {%- set unchanged = {} -%}
-    {%- for column, value in pairs.items() if column == value -%}{%- do unchanged.update({column: value}) -%}{%- endfor -%}
-    {%- if unchanged == pairs -%}{%- do return(false) -%}{%- endif -%}
-    {%- set matches = _matching_rows(current, earlier, unchanged) -%}
-    {%- do return(matches.count > count and not matches.are_ambiguous) -%}
+{% macro _cast_separates_rows(current, earlier, pairs) -%}
+    {#- Whether a row that the other columns identify differs in a cast one. A new unit does that, and may still leave a 0 unchanged. -#}
+    {%- set unchanged = [] -%}
+    {%- for column, value in pairs.items() if column == value -%}{%- do unchanged.append(column) -%}{%- endfor -%}
+    {%- if unchanged | length == pairs | length -%}{%- do return(false) -%}{%- endif -%}
+    {%- set query -%}
+        select 1
+        from (
+            {%- for rows_, columns in [(current, pairs.keys()), (earlier, pairs.values())] %}
+            select {{ _compared_values(unchanged) }} as row_hash, min({{ _compared_values(columns) }}) as all_values
+            from {{ rows_ }}
+            group by 1
+            having all_values = max({{ _compared_values(columns) }})
+            {{ 'union all' if not loop.last }}
+            {%- endfor %}
+        )
+        group by row_hash
+        having min(all_values) <> max(all_values)
+        limit 1
+    {%- endset -%}
+    {%- do return(run_query(query).rows | length > 0) -%}
 {%- endmacro %}
 
 {% macro _matching_rows(current, earlier, pairs) -%}

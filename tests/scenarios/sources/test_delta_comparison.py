@@ -139,6 +139,13 @@ def test_a_new_unit_or_format_doubles_no_row(new_rows):
     assert new_rows("table", as_text, euros, compareBy="id, amount") is None
 
 
+def test_one_ambiguous_pair_does_not_hide_a_retyped_column(new_rows):
+    earlier, current = (
+        numbers(0, 99, f"least(id, 98) as n, {to}(id / 10) as x") for to in ("float", "double")
+    )
+    assert new_rows("table", earlier, current) is None
+
+
 def test_a_cast_in_a_view_whose_lake_has_no_types(new_rows):
     earlier = numbers(1, 2, "string(timestamp_seconds(id)) as t, id")
     (new,) = new_rows("view of 0.5.0", earlier, numbers(1, 3, "timestamp_seconds(id) as t, id"))
