@@ -6,15 +6,29 @@
     {%- set group, definitions = ruleset_order(ruleset), accepted_hashes(ruleset) -%}
     {%- do check_state_model(['sequence_id', 'epoch'], definitions, ['bodies', 'message_count', 'is_complete', 'closed_at', 'batch_id', '_versions', '_closure']) -%}
     {%- set unread = new_batches(ref('resequencer', 'resequencer__released')) -%}
+    {%- set completeness = ref('resequencer', 'resequencer__sequence_completeness') -%}
+    {%- set is_linked = group.linked_by is not none -%}
     with in_ledger as (
         select * except (is_truncate, is_deleted, valid_from, own), own.body from ({{ ledger_versions(group, {'body': 'body'}) }})
     ),
 
+    {% if is_linked -%}
+    linked as (
+        -- With span_to or previous, only the ledger knows which numbers the messages cover.
+        select sequence_id, epoch, is_complete from {{ completeness }} where ruleset = {{ sql_text(group.name) }}
+    ),
+
+    {% endif -%}
     {% if is_incremental() -%}
     changed as (
         -- The assembled sequences that have got a late message.
         select * from {{ this }}
-        where (sequence_id, epoch) in (select sequence_id, epoch from in_ledger where {{ unread }})
+        where
+            (sequence_id, epoch) in (select sequence_id, epoch from in_ledger where {{ unread }})
+            {%- if is_linked %}
+            -- Releases up to 0.6.0 have stored no completeness for linked messages.
+            or is_complete is null and (sequence_id, epoch) in (select sequence_id, epoch from linked)
+            {%- endif %}
     ),
 
     {% endif -%}
@@ -55,6 +69,8 @@
         coalesce(array_size(messages), 0) as message_count,
         {% if is_consecutive(group) -%}
         coalesce(not has_gaps and coalesce(highest = _closure.last_number, _closure.closed_by = 'completion'), false)
+        {%- elif is_linked -%}
+        linked.is_complete
         {%- else -%}
         cast(null as boolean)
         {%- endif %} as is_complete,
@@ -65,4 +81,5 @@
         {{ definitions[-1] }} as _definition
     from closed
     left join collected using (sequence_id, epoch)
+    {{ 'left join linked using (sequence_id, epoch)' if is_linked }}
 {%- endmacro %}

@@ -21,6 +21,38 @@ def test_the_classic_example(seen):
     ]  # fmt: skip
 
 
+def assembled(project, prefix):
+    (query,) = project.compiled([f"{{{{ assembled_sequences('{prefix}r') }}}}"])
+    return dict(
+        project.query(f"select sequence_id, is_complete from ({query.replace('{', '{{').replace('}', '}}')})")
+    )
+
+
+def span(sequence, first, last, **fields):
+    return message(
+        first,
+        1,
+        sequence,
+        properties={"to": str(last)},
+        **fields,
+    )
+
+
+@Scenario(
+    {"r": {"span_to": "##to##", "bake_time": "1s"}},
+    [
+        span("whole", 1, 4),
+        span("whole", 5, 9, is_last=True),
+        span("holed", 1, 3),
+        span("holed", 5, 9, is_last=True),
+    ],
+    look=assembled,
+)
+def test_an_assembled_sequence_of_spans_is_complete_as_in_the_view(seen):
+    assert seen.looked == {"whole": True, "holed": False}
+    assert seen.looked == dict(seen.rows("sequence_completeness", "sequence_id, is_complete"))
+
+
 @Scenario({"r": {}}, [message(2, 2, is_last=True), *messages((1, 1), (1, 11), (3, 11), (2, 21))])
 def test_a_closed_sequence_is_remembered(seen):
     closure = seen.after(FIRST).rows("sequence_closure", "closed_by, last_number, closed_at")
