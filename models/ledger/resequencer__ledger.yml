@@ -52,6 +52,8 @@ models:
           arguments:
             arrivals: ref('stg_resequencer__records')
             arrival_columns: [intake, place]
+            # The place of a row that is read in place is a hash of its contents.
+            may_change: "{{ 'place' if settings().arrivals_relation else '' }}"
             # Arrivals of the batches that resequencer__retain has kept, except cursor values with missed rows.
             arrivals_where: >
               intake <= (select batch.arrivals_to from {{ ref('resequencer__ledger') }} where disposition = 'current')
@@ -85,7 +87,15 @@ models:
       - {name: properties, data_type: "map<string,string>", description: "{{ doc('resequencer__properties__as_received') }} Null with resequencer__subscriptions, where the outlets look them up."}
       - {name: body, data_type: string, description: "{{ doc('resequencer__body__as_received') }} Null with resequencer__subscriptions, where the outlets look it up."}
       - {name: raw_record, data_type: string, description: "The record as it landed. It is kept for failures and for pending messages that are not orderable (null with resequencer__subscriptions). For an outcome or action, its record."}
-      - {name: reason, data_type: string, description: "The reason for the verdict (docs/troubleshooting.md, Reasons). Null for an ordinary release. In a fill row it is met if the number arrived anyway. In an input row it is delivery or action."}
+      - name: reason
+        data_type: string
+        description: >
+          The reason for the verdict (docs/troubleshooting.md, Reasons). Null for an ordinary release.
+          For a bypass: {{ doc('resequencer__reasons_of_bypass') }}.
+          For a failure: {{ doc('resequencer__reasons_of_failure') }}.
+          For a held message: {{ doc('resequencer__reasons_of_pending') }}.
+          For a rejected input: {{ doc('resequencer__reasons_of_rejected_inputs') }}.
+          In a fill row it is met if the number arrived anyway. In an input row it is delivery or action.
       - {name: detail, data_type: string, description: "The reason in words. In a fill row it is skip or gap_fill. In found and missed rows it is the fingerprint."}
       - {name: rejection_outlet, data_type: string, description: "For a message that is later than the clock and cannot be ordered, the outlet that it goes to once the clock reaches it."}
       - {name: rejection_reason, data_type: string, description: "The reason that such a message will have in that outlet."}

@@ -37,6 +37,7 @@ macros:
       - {name: arrival_columns, type: "list[string]", description: "Columns that identify an arrival in both relations."}
       - {name: arrivals_where, type: string, description: "Which arrivals should have a verdict by now, as SQL; all by default."}
       - {name: verdicts_where, type: string, description: "Which rows of the model are verdicts, as SQL; all by default."}
+      - {name: may_change, type: "optional[string]", description: "One of arrival_columns that an edit of the arrivals can change."}
   - name: test_unique_together
     description: "Data test: no two rows are equal in all of the columns. Nulls count as equal."
     arguments:

@@ -5,8 +5,9 @@
     arrival_columns  columns that identify an arrival in both relations
     arrivals_where   which arrivals should have a verdict by now (default: all)
     verdicts_where   which rows of the model are verdicts (default: all)
+    may_change       one of arrival_columns that an edit of the arrivals can change, such as a hash of their contents
 -#}
-{% test one_verdict_per_arrival(model, arrivals, arrival_columns, arrivals_where='true', verdicts_where='true') %}
+{% test one_verdict_per_arrival(model, arrivals, arrival_columns, arrivals_where='true', verdicts_where='true', may_change=none) %}
 
 with arrivals as (
 
@@ -30,7 +31,7 @@ verdicts as (
 
 ),
 
-validation_errors as (
+compared as (
 
     select
         {% for column in arrival_columns -%}
@@ -47,6 +48,24 @@ validation_errors as (
 
 )
 
-select * from validation_errors
+{% if may_change -%}
+-- An edit leaves a verdict without its arrival, and at most one other arrival without a verdict.
+-- So a lost verdict shows in the sum, and a doubled one as a repeated value.
+select *
+from (
+    select
+        *,
+        sum(coalesce(verdict_count, 0) - coalesce(arrival_count, 0)) over (
+            partition by {{ arrival_columns | reject('eq', may_change) | join(', ') or 'true' }}
+        ) as surplus
+    from compared
+)
+where
+    surplus < 0 and arrival_count > coalesce(verdict_count, 0)
+    or surplus > 0 and verdict_count > coalesce(arrival_count, 1)
+    or verdict_count > arrival_count
+{%- else -%}
+select * from compared
+{%- endif %}
 
 {% endtest %}
