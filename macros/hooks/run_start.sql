@@ -16,6 +16,7 @@
         {%- do _check_adapter_and_configs(writes) -%}
         {%- do _prepare_session_for_checks() -%}
 
+        {%- do check_owners() if writes -%}
         {%- do register_stored_tables() if writes -%}
         {%- set unnumbered = check_format() -%}
         {%- set last = previous_batch(model_relation('resequencer__ledger')) -%}

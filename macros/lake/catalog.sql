@@ -4,11 +4,10 @@
         or when a first run was killed between its commit and the catalog entry. They would otherwise count as new.
     -#}
     {%- set missing = [] -%}
-    {%- for node in graph.nodes.values() | selectattr('package_name', 'equalto', 'resequencer')
-        | selectattr('resource_type', 'equalto', 'model') -%}
+    {%- for node in stored_nodes() -%}
         {%- set relation = api.Relation.create(database=node.database, schema=node.schema, identifier=node.alias) -%}
-        {%- if node.config.materialized == 'resequencer_state' and load_relation(relation) is none -%}
-            {%- do missing.append((relation, node.config.get('location_root'))) -%}
+        {%- if load_relation(relation) is none -%}
+            {%- do missing.append((relation, location_root_of(node))) -%}
         {%- endif -%}
     {%- endfor -%}
     {#- Most lakes never have this table, so it is looked for only beside another. It comes first, in case the run is killed. -#}
@@ -89,24 +88,17 @@
     {%- set own = warehouse ~ '/' ~ table.schema | lower ~ '.db' -%}
     {%- set listed = _schema_folders(table.without_identifier()) if ':/' in warehouse else [] -%}
 
-    {%- if listed and _plain_location(own) not in [_plain_location(listed[0]), _plain_location(listed[-1])]
+    {%- if listed and plain_location(own) not in [plain_location(listed[0]), plain_location(listed[-1])]
         and query_error('select 1 from delta.' ~ quoted_name(own ~ '/' ~ table.identifier | lower)) is none -%}
         {%- do _refuse_copy(own, listed[0], can_follow=own.startswith('file:') and listed[0].startswith('file:')) -%}
     {%- endif -%}
 {%- endmacro %}
 
 {% macro _check_location_root(ledger) -%}
-    {%- set by_path = 'delta.' ~ quoted_name(ledger_location_root() ~ '/' ~ ledger.identifier) -%}
-    {%- if query_error('select 1 from ' ~ by_path) is none -%}
-        {%- set own = run_query('describe detail ' ~ by_path).rows[0]['location'] -%}
-        {%- set listed = run_query('describe detail ' ~ ledger).rows[0]['location'] -%}
-        {%- do _refuse_copy(own, listed, can_follow=false) if _plain_location(own) != _plain_location(listed) -%}
+    {%- set folder = table_in_root(graph.nodes['model.resequencer.resequencer__ledger']) -%}
+    {%- if folder and table_location(folder) != table_location(ledger) -%}
+        {%- do _refuse_copy(table_url(folder), table_url(ledger), can_follow=false) -%}
     {%- endif -%}
-{%- endmacro %}
-
-{% macro _plain_location(location) -%}
-    {#- A location without its scheme and port. One folder may have several, such as s3 and s3a. -#}
-    {%- do return(modules.re.sub('^\\w+:(?://([^/:]*)(?::[0-9]+)?)?', '\\1', location).rstrip('/')) -%}
 {%- endmacro %}
 
 {% macro _refuse_copy(own, listed, can_follow) -%}
@@ -123,7 +115,7 @@
         ingests or batches from 1, and the ledger would skip them as already read. A full refresh builds the MessageBox again.
     -#}
     {%- for name, read_to in {
-        'resequencer__arrivals': last.arrivals_to,
+        'resequencer__arrivals': none if is_read_in_place(last.arrivals_by) else last.arrivals_to,
         'resequencer__inputs': last.inputs_to,
         'resequencer__messagebox': none if is_full_refresh() else last.routed_to,
     }.items() -%}

@@ -103,8 +103,8 @@
         switch between rulesets and subscriptions, because neither has processed the other's messages.
     -#}
     {%- set by, was = batch_position_kind(), last.arrivals_by -%}
-    {%- set remedy = 'restore the previous setting, or use a separate lake or schema for these arrivals. To start again with them, drop '
-        ~ ledger ~ ' first, and delete its folder if it remains' -%}
+    {%- set remedy = 'restore the previous setting. The new one needs a new lake, even with --full-refresh, so give the package another'
+        ~ ' schema. See ' ~ manual_page('second-input') -%}
     {%- if was is not none and ('messagebox' in was or last.get('routed_to') is not none) != has_subscriptions() -%}
         {%- do setting_error(
             'resequencer__subscriptions',

@@ -1,9 +1,13 @@
-{% macro delta_table_clauses(node) -%}
-    {#- The clauses of `create table` for a model that holds state. The adapters' own macros for them differ in their arguments. -#}
+{% macro delta_table_clauses(node, replaced=none) -%}
+    {#-
+        The clauses of `create table` for a model that holds state. The adapters' own macros for them differ in their arguments.
+        A `replaced` table stays in its folder.
+    -#}
+    {%- set root = location_root_of(node) if replaced is none or lies_in_root(replaced, node) else none -%}
     {%- set properties = dict(own_config(node).get('tblproperties', {}), **(node.config.get('tblproperties') or {})) -%}
     using delta
     {{ 'partitioned by (' ~ node.config.partition_by | join(', ') ~ ')' if node.config.get('partition_by') }}
-    {{ 'location ' ~ sql_text(node.config.get('location_root') ~ '/' ~ node.alias) if node.config.get('location_root') }}
+    {{ 'location ' ~ sql_text(root ~ '/' ~ node.alias) if root }}
     {{ 'comment ' ~ sql_text(node.description) if node.config.persist_docs.get('relation') }}
     {{ _properties_clause(properties.items()) if properties }}
 {%- endmacro %}
@@ -25,12 +29,6 @@
         {%- do changes.append(quoted_name(row[0]) ~ ' comment ' ~ sql_text(text)) if text | trim != (row[2] or '') | trim -%}
     {%- endfor -%}
     {%- do run_query('alter table ' ~ table ~ ' alter column ' ~ changes | join(', ')) if changes -%}
-{%- endmacro %}
-
-{% macro ledger_location_root() -%}
-    {#- The ledger's config location_root, or none. -#}
-    {%- set node = graph.nodes.get('model.resequencer.resequencer__ledger') -%}
-    {%- do return(node.config.get('location_root') if node else none) -%}
 {%- endmacro %}
 
 {% macro _properties_clause(pairs) -%}

@@ -35,6 +35,7 @@
         {%- do apply_grants(table, config.get('grants'), should_revoke=existing is not none) -%}
         {%- do run_hooks(post_hooks) -%}
     {%- endif -%}
+    {%- do store_owner(table, model, is_new=existing is none or (write and write.is_rebuild)) if existing is none or not is_empty_run() -%}
 
     {%- do _restore_session_after_state() -%}
     {%- do return({'relations': [table]}) -%}
@@ -124,7 +125,7 @@
 
 {% macro _create_table(command, query) -%}
     {%- call main_statement() -%}
-        {{ command }} {{ this }} {{ delta_table_clauses(model) }}
+        {{ command }} {{ this }} {{ delta_table_clauses(model, replaced=load_relation(this)) }}
         as {{ query }}
     {%- endcall -%}
 {%- endmacro %}

@@ -128,3 +128,8 @@
     -#}
     {%- do return(('messagebox, ' if has_subscriptions() else '') ~ arrival_position_kind()) -%}
 {%- endmacro %}
+
+{% macro is_read_in_place(kind) -%}
+    {#- Whether a batch_position_kind is that of a table whose rows are not copied into resequencer__arrivals. -#}
+    {%- do return((kind or '').removeprefix('messagebox, ') in ['whole numbers', 'dates', 'timestamps']) -%}
+{%- endmacro %}

@@ -22,6 +22,7 @@
         {%- do exceptions.raise_compiler_error(
             relation.identifier ~ ' was rebuilt after ' ~ this.identifier ~ ' last read it. Fix: rebuild '
             ~ this.identifier ~ ' with --full-refresh too. That loses any history that the ledger no longer has.'
+            ~ ' If ' ~ this.identifier ~ ' is a clone, clone the ledger too: dbt clone --full-refresh --select config.materialized:resequencer_state.'
         ) -%}
     {%- endif -%}
     {%- do return('batch_id > ' ~ newest) -%}

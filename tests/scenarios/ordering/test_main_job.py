@@ -268,5 +268,7 @@ def test_relation_is_read_where_it_lies(project: Project, history: History) -> N
     # Positions in files, in numbers and in time: after one kind, another would find nothing new.
     said = project.start_error(as_of=AFTER_ALL, arrivals_cursor="arrived_at")
     assert "tracked by timestamps, but they were tracked by whole numbers" in said
+    said = project.start_error(as_of=AFTER_ALL, arrivals_cursor_by="sequence_id")
+    assert "needs a new lake, even with --full-refresh" in said
     said = replace(history.project, variables=project.variables).start_error(as_of=AFTER_ALL)
     assert "tracked by whole numbers, but they were taken from resequencer__landing" in said
