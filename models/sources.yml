@@ -2,13 +2,20 @@ sources:
   - name: resequencer_landing
     description: >
       The places where input lands. They are files or topics, not tables of the lake, so dbt does not query them. They are declared
-      only for the lineage graph.
+      only for the lineage graph, and only if a setting uses them.
     # The target schema always exists, so dbt does not look for another one.
     schema: "{{ target.schema }}"
     tables:
       - name: messages
         description: Messages, as files or a Kafka topic (resequencer__landing, docs/settings.md).
+        config:
+          enabled: >-
+            {{ var('resequencer__arrivals_relation', none) is none and not (var('resequencer__landing', none) or {}).relation }}
       - name: deliveries
-        description: Outcomes of deliveries, as files or a table (resequencer__deliveries, docs/deliveries.md).
+        description: Outcomes of deliveries, as files (resequencer__deliveries, docs/deliveries.md).
+        config:
+          enabled: "{{ var('resequencer__deliveries', none) is not none and not var('resequencer__deliveries').relation }}"
       - name: actions
-        description: Actions of operators, as files or a table (resequencer__actions, docs/deliveries.md).
+        description: Actions of operators, as files (resequencer__actions, docs/deliveries.md).
+        config:
+          enabled: "{{ var('resequencer__actions', none) is not none and not var('resequencer__actions').relation }}"

@@ -1,4 +1,4 @@
-{{ config(enabled=settings().python_models and settings().advice) }}
+{{ config_with_settings(enabled=settings().python_models and settings().advice) }}
 
 with final as (
 

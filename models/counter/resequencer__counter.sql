@@ -1,5 +1,6 @@
 {{
-    config(
+    config_with_settings(
+        ['resequencer__counter'],
         materialized='resequencer_state',
         partition_by=['counting_run'],
         full_refresh=false,

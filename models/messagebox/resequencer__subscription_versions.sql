@@ -1,5 +1,6 @@
 {{
-    config(
+    config_with_settings(
+        ['resequencer__subscriptions'],
         materialized='resequencer_state',
         partition_by=['version'],
         full_refresh=false,

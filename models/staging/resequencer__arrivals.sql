@@ -1,5 +1,9 @@
 {{
-    config(
+    config_with_settings(
+        [
+            'resequencer__landing', 'resequencer__arrivals_relation', 'resequencer__arrivals_cursor', 'resequencer__arrivals_cursor_by',
+            'resequencer__arrivals_lookback', 'resequencer__columns',
+        ],
         materialized='resequencer_state',
         partition_by=['kind', 'ingest_batch'],
         full_refresh=false,
@@ -30,7 +34,7 @@
 {%- set has_files = settings().landing.format not in ['table', 'kafka'] -%}
 {%- set has_values = settings().landing.format == 'parquet' and ingest.files | length > 0 -%}
 {#- The source is named only for the lineage graph. -#}
-{%- do source('resequencer_landing', 'messages') -%}
+{%- do source('resequencer_landing', 'messages') if not execute and settings().landing.get('relation') is none -%}
 
 with files as (
 

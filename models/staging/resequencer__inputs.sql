@@ -1,5 +1,6 @@
 {{
-    config(
+    config_with_settings(
+        ['resequencer__deliveries', 'resequencer__actions'],
         materialized='resequencer_state',
         partition_by=['kind', 'ingest_batch'],
         full_refresh=false,
@@ -23,7 +24,9 @@
 {%- set ingest = plan_input_ingest() -%}
 {%- do plan_write(ingest.number) if ingest.sources | selectattr('files') | list or ingest.sources | selectattr('input.relation') | list -%}
 {#- The sources are named only for the lineage graph. -#}
-{%- do [source('resequencer_landing', 'deliveries'), source('resequencer_landing', 'actions')] -%}
+{%- for name in ['deliveries', 'actions'] if not execute and settings()[name] is not none and settings()[name].relation is none -%}
+{%- do source('resequencer_landing', name) -%}
+{%- endfor -%}
 
 with taken_in as (
 

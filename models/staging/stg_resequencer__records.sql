@@ -1,4 +1,5 @@
 {#- The decoder: turns each raw record into the canonical columns. macros/ingest/record_sources.sql has the query of each source. -#}
+{{- config_with_settings() -}}
 {%- set arrivals = ref('resequencer__arrivals') if settings().arrivals_relation is none else none -%}
 {%- do check_arrivals_model() if arrivals is none -%}
 {%- set input = record_source(arrivals) -%}

@@ -31,8 +31,13 @@ OF_A_TABLE = {
 
 
 def graph(manifest: Manifest) -> dict[str, Any]:
+    """Only state:modified reads the hash of the settings in `options`."""
     return {
-        name: (set(node.depends_on_nodes), node.config.to_dict()) for name, node in manifest.nodes.items()
+        name: (
+            set(node.depends_on_nodes),
+            node.config.to_dict() | {"options": None},
+        )
+        for name, node in manifest.nodes.items()
     }
 
 
