@@ -62,7 +62,9 @@ models:
       - name: arrived_us
         description: For a reference, the message's arrival time. Null if it equals at_us.
       - name: reason
-        description: Why routing failed, or why an input was rejected.
+        description: >
+          Why routing failed: no_subscription, no_match, missing_correlation or no_live_instance.
+          Or why an input was rejected: {{ doc('resequencer__reasons_of_rejected_inputs') }}.
         data_tests:
           - accepted_values:
               arguments:

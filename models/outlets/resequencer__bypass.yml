@@ -52,7 +52,9 @@ models:
           The effective arrival of the message (UTC): the later of arrived_at and the clock of the run before the one that read it.
       - name: reason
         data_type: string
-        description: Why the message was bypassed. The section Reasons of docs/troubleshooting.md explains each value.
+        description: >
+          Why the message was bypassed: {{ doc('resequencer__reasons_of_bypass') }}.
+          The section Reasons of docs/troubleshooting.md explains each value.
         data_tests:
           - not_null: {config: *unless_lean}
           - known_reason:

@@ -51,7 +51,9 @@ models:
         description: The effective arrival of the message (UTC). Null if it has no arrival time.
       - name: reason
         data_type: string
-        description: Why the message failed. The section Reasons of docs/troubleshooting.md explains each value.
+        description: >
+          Why the message failed: {{ doc('resequencer__reasons_of_failure') }}.
+          The section Reasons of docs/troubleshooting.md explains each value.
         data_tests:
           - not_null: {config: *unless_lean}
           - known_reason:

@@ -1,11 +1,11 @@
-"""The SQL and the documentation agree with the list of reasons. These tests only read files."""
+"""The SQL and the documentation agree with the list of reasons."""
 
 from __future__ import annotations
 
 import re
 
 import pytest
-from lint.structure import ROOT, written_out
+from lint.structure import ROOT, Project, written_out
 
 REASONS = written_out(ROOT / "macros/ordering/reasons.sql")
 FOLDERS = ("models/routing", "models/ordering", "models/features", "models/ledger")
@@ -63,3 +63,21 @@ def test_the_manual_names_the_step_of_each_bypass_reason() -> None:
     named = set(re.findall(r"`(\w+)`", section("customizing.md", "Find why a message was late")))
     # The whole section is about late messages.
     assert set(REASONS["bypass"]) - named - {"late"} == set()
+
+
+def test_each_reason_column_lists_its_values(call_macro):
+    nodes, checked = call_macro.manifest.nodes, set()
+    for outlet, reasons in REASONS.items():
+        for model in (outlet, "ledger"):
+            column = nodes[f"model.resequencer.resequencer__{model}"].columns["reason"]
+            assert set(reasons) <= set(re.findall(r"\w+", column.description)), model
+    blocks = dict(re.findall(r"(?s){% docs (\w+) %}(.*?){%", (ROOT / "models/reasons.md").read_text()))
+    for model, entry in Project(ROOT).said_of_models.items():
+        for column in (one for one in entry["columns"] if one["name"] == "reason"):
+            text = re.sub(r"doc\('(\w+)'\)", lambda found: blocks[found[1]], column["description"])
+            for test in (one for one in column.get("data_tests", []) if "accepted_values" in one):
+                assert set(test["accepted_values"]["arguments"]["values"]) <= set(re.findall(r"\w+", text)), (
+                    model
+                )
+                checked.add(model)
+    assert len(checked) >= 5

@@ -66,6 +66,22 @@ AROUND_ORDERING = (
     *(f"resequencer__{outlet}" for outlet in ("released", "bypass", "failure", "nohit", "pending")),
 )
 
+GRAPH_HELP = f"""## The lineage graph
+
+The button at the bottom right draws the *plain path*, which is ordering without optional features: arrivals,
+routing, the eight steps, the ledger and the outlets. A dashed line stands for hidden models. For another
+view, change the fields below the graph and press Enter:
+
+- **The public models:** clear `--select`, and put `tag:{STEP}` into `--exclude`.
+- **One feature:** put its folder into `--select`, such as `features.restarts`. `tag:features` selects all.
+- **Every model:** clear both fields, and zoom with the mouse wheel.
+- **The plain path again:** put `tag:{PLAIN_PATH}` into `--select`, and clear `--exclude`.
+
+This site has every model. In a run, a feature's models are disabled unless a setting uses the feature.
+
+"""
+"""Replaces the overview's section of this name, which is written for dbt's own site in a user's project."""
+
 _BEGINS_WITHOUT = '/^(int|stg|py)_/.test({name})?"":"tag:' + STEP + '"'
 
 CHANGES = {
@@ -217,6 +233,7 @@ def prepare(manifest: dict[str, Any], introduction: str) -> None:
         if macro["package_name"] == package and not macro["description"]:
             macro["docs"]["show"] = False
     own = manifest["docs"][f"doc.{package}.__{package}__"]["block_contents"]
+    own = re.sub(r"(?s)## The lineage graph.*?(?=## )", GRAPH_HELP, own)
     identity = f"doc.{package}.__overview__"
     manifest["docs"][identity] = {
         "unique_id": identity,
