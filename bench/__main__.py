@@ -11,6 +11,7 @@ from pathlib import Path
 from bench import (
     adapters,
     change_log,
+    comparison,
     final_verdicts,
     growth,
     history,
@@ -28,7 +29,7 @@ from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "peers", "final", "final-process", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
+    "peers", "final", "final-process", "compare", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "soak",
 ]  # fmt: skip
@@ -78,6 +79,7 @@ def _measure(
         "peers": lambda: peers.against_peers(lake, count, rounds),
         "final": lambda: final_verdicts.against_peers(lake, count, rounds),
         "final-process": lambda: [final_verdicts.whole_processes(lake, rounds)],
+        "compare": lambda: comparison.against_deciding(lake, count, rounds),
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: macro.whole_process(lake, rounds, baseline),
         "state-relation": lambda: state.of_relation(lake, count, rounds, baseline),

@@ -24,15 +24,6 @@
     {%- do return(kept | join) -%}
 {%- endmacro %}
 
-{% macro printable(text) -%}
-    {#- A text with its control characters escaped, so that no message can drive the terminal. -#}
-    {%- set parts = [] -%}
-    {%- for part in modules.re.split('([\\x00-\\x1f\\x7f-\\x9f\\u2028\\u2029])', text | string) -%}
-        {%- do parts.append(part if loop.index is odd else part.encode('unicode_escape').decode()) -%}
-    {%- endfor -%}
-    {%- do return(parts | join) -%}
-{%- endmacro %}
-
 {% macro decoded_path(path) -%}
     {#- SQL that undoes the percent encoding of a path, as Spark reports it. A plus stays a plus. -#}
     coalesce(try_url_decode(replace({{ path }}, '+', '%2B')), {{ path }})

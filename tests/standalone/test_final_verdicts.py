@@ -140,6 +140,10 @@ def test_incremental_verdicts_agree_with_the_oracle_and_stay(user, names):
         )
         assert {row[0] - row[1] for row in lateness} == {0}
 
+    for name in set(names) - set(CHANGING):
+        user.dbt("run-operation", "resequencer.preview_verdicts", "--args", f"model: {name}")
+        assert user.log[0].startswith(f"### 0 of {sum(map(len, runs[name])):,} verdicts differ"), user.log[0]
+
     def assert_summaries(name, count):
         summaries = {"sequence_status": "status_of_verdicts", "missing_numbers": "gaps_of_verdicts"}
         queries = user.compiled(

@@ -9,6 +9,10 @@
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
     {%- do resequencer.check_argument(start != 'auto' or bake_time is not none, 'bake_time', none, "given with start='auto'") -%}
     {%- if loaded_at -%}
+        {%- do resequencer.note_arguments({
+            'sequence': sequence, 'number': number, 'arrived_at': arrived_at, 'bake_time': bake_time, 'start': start,
+            'is_last': is_last, 'total': total, 'tiebreak': tiebreak, 'prefix': prefix,
+        }) -%}
         {{- resequencer.final_verdicts(relation, rule, resequencer.previous_verdict_run(relation, rule)) -}}
     {%- else -%}
         {{- resequencer._verdicts_of_whole_input(relation, rule) -}}

@@ -1,0 +1,63 @@
+{% macro note_arguments(arguments) -%}
+    {#- Keeps the arguments of final verdicts in the model's meta. preview_verdicts reads them, and state:modified compares them. -#}
+    {%- do config(meta={'resequencer_arguments': arguments}) if not execute and model.resource_type == 'model' -%}
+{%- endmacro %}
+
+{% macro pairs_of_preview(table, given) -%}
+    {#- Judges the stored rows again with the `given` arguments. Each row keeps its effective arrival, and the clock stays. -#}
+    {%- set names = resequencer.verdict_names(given.prefix) -%}
+    {%- set types = resequencer.types_of_columns(table) -%}
+    {%- do resequencer.check_argument(
+        names.last_run in types, 'old', table | string, 'a model of resequence with loaded_at and the same prefix'
+    ) -%}
+    {%- set row_key = names.row_key if names.row_key in types else '_row_key' -%}
+    {%- set rule = resequencer.ordering_rule(table, as_of=none, **given) -%}
+    {%- do resequencer._check_no_row_deleted(table, rule, names) -%}
+
+    {#- The key has the run in which a row landed, and the row's place among the copies of its number. -#}
+    {%- set arrival_order = [
+        "bigint(substring_index(" ~ row_key ~ ", '-', 1))", resequencer.microseconds_of_time(rule.arrived_at),
+    ] + rule.tiebreak + [
+        resequencer.exact_bigint('string(' ~ rule.number ~ ')'), "bigint(substring_index(" ~ row_key ~ ", '-', -1))",
+    ] -%}
+    {%- set clock_query -%}
+        select string(max(bigint(get_json_object({{ names.last_run }}, '$.{{ resequencer.run_fact_keys().clock_us }}'))))
+        from {{ table }}
+        where {{ names.run }} = (select max({{ names.run }}) from {{ table }})
+    {%- endset -%}
+    {%- set replayed = dict(
+        rule,
+        arrived_at='timestamp_micros(' ~ names.arrived_us ~ ')',
+        tiebreak=arrival_order,
+        clock='timestamp_micros(' ~ (run_query(clock_query).rows[0][0] or 0) ~ ')'
+    ) -%}
+
+    {%- set stored_row -%}
+        struct(
+            struct({{ (rule.sequence + [rule.number]) | join(', ') }}) as label,
+            {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as old
+        )
+    {%- endset -%}
+    select to_json(label) as message, old, {{ resequencer.verdict_outcome('verdict', 'reason', 'settled_at', 'release_position') }} as new
+    from (
+        select {{ resequencer.verdict_columns('', 'accepted_count') }}
+        from ({{ resequencer.judged_rows(resequencer.typed_rows(table, replayed, stored_row), replayed) }})
+    )
+{%- endmacro %}
+
+{% macro _check_no_row_deleted(table, rule, names) -%}
+    {#- A deleted row would look like a gap. -#}
+    {%- set query -%}
+        select 1
+        from {{ table }}
+        group by {{ rule.sequence_key }}
+        having max({{ names.release_position }}) > count({{ names.release_position }})
+        limit 1
+    {%- endset -%}
+    {%- if run_query(query).rows -%}
+        {%- do exceptions.raise_compiler_error(
+            'The table ' ~ table ~ ' lacks released rows of a sequence, so the others cannot be judged again.'
+            ~ ' Fix: give as `old` a view that has only whole sequences.'
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
