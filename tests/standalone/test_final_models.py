@@ -240,3 +240,18 @@ def test_incremental_final_verdicts_after_restarted_loads_and_with_a_wrapped_cte
         (8, 3, 3),
         (9, 1, 3),
     ]
+
+
+def test_a_large_load_is_read_again_only_if_it_has_changed(user):
+    table = user.append("events", COLUMNS, [(n // 10, n % 10 + 1, "a", 1) for n in range(20_000)])
+    user.models(ordered=final_config() + call("resequence", table, **ARGUMENTS))
+    user.dbt("run")
+    user.append("events", COLUMNS, [(0, 11, "b", 2), (0, 1, "a", 1)])
+    assert "(load_id) > 1" not in user.dbt("run")[0].node.compiled_code
+
+    user.append("events", COLUMNS, [(n + 5000, 1, "c", 2) for n in range(20_000)])
+    user.dbt("run")
+    user.append("events", COLUMNS, [(0, 12, "d", 3)])
+    assert "(load_id) > 2" in user.dbt("run")[0].node.compiled_code
+    counts = user.rows("select load_id, verdict, count(*) from {s}.ordered group by 1, 2 order by 1, 2")
+    assert counts == [(1, "bypass", 1), (1, "released", 20_000), (2, "released", 20_001), (3, "released", 1)]

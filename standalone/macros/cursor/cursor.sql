@@ -15,7 +15,7 @@
         The `cursor` of an incremental model. Each stored run has its `load`, `load_type`, `first_load` and `first_load_rows`.
           load              the newest stored load, or none
           type              the type of loaded_at, if it is known
-          unread_filter     the condition for the input rows that this run reads
+          unread_filter     the condition for the input rows that this run reads. unread_rows counts them, if a query has done that
           first_load        the lowest load that the model has seen. first_load_rows counts the input's rows up to that load
           reached           the load to store, unless a row has a higher one. With follows_all_loads, it is the newest of the input
           has_passed_loads  whether that is higher than the stored one

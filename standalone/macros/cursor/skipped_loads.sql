@@ -2,7 +2,7 @@
     {#-
         Warns of rows that land below the cursor, as far as a run can see that without reading the old loads.
         Load numbers restart at or below the first load, so the rows up to that load are counted.
-        Returns first_load and first_load_rows for the cursor, and the newest_load of the input.
+        Returns first_load, first_load_rows and unread_rows for the cursor, and the newest_load of the input.
     -#}
     {%- if cursor.load is none -%}{%- do return(resequencer._first_and_newest_load(relation, loaded_at, cursor)) -%}{%- endif -%}
 
@@ -34,7 +34,10 @@
             'The run skips ' ~ (found.first_rows - cursor.first_load_rows) ~ ' new rows, because their ' ~ below ~ '. ' ~ fix
         ) -%}
     {%- endif -%}
-    {%- do return({'first_load': first_load, 'first_load_rows': found.first_rows, 'newest_load': found.get('newest_load')}) -%}
+    {%- do return({
+        'first_load': first_load, 'first_load_rows': found.first_rows, 'unread_rows': found.unread_rows,
+        'newest_load': found.get('newest_load'),
+    }) -%}
 {%- endmacro %}
 
 {% macro _first_and_newest_load(relation, loaded_at, cursor) -%}

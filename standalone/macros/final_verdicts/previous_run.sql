@@ -24,6 +24,9 @@
     {%- endif -%}
     {%- set equal_runs = [stored] | selectattr('input_config_hash', 'eq', hashes.input_config_hash) | list -%}
     {%- set cursor = resequencer.load_cursor(relation, rule.loaded_at, rule.lookback, equal_runs, follows_all_loads=true) -%}
+    {%- if resequencer.can_be_queried(relation, rule.sequence + [rule.number]) -%}
+        {%- do cursor.update(unread_filter=resequencer.without_stored_loads(relation, rule, cursor)) -%}
+    {%- endif -%}
 
     {%- set timers_from_us = stored.timers_from_us -%}
     {%- if stored.run and stored.bake_us != rule.given.bake_us -%}{%- set timers_from_us = stored.clock_us + 1 -%}{%- endif -%}
