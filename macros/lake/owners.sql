@@ -22,6 +22,19 @@
             {%- endif -%}
         {%- endif -%}
     {%- endfor -%}
+    {%- do _check_models_beside_clone() -%}
+{%- endmacro %}
+
+{% macro _check_models_beside_clone() -%}
+    {#- Only the package's models ignore another schema's root. The project's own models would write into it. -#}
+    {%- set ledger = graph.nodes.get('model.resequencer.resequencer__ledger') -%}
+    {%- set root = ledger.config.get('location_root') if ledger and not ledger_location_root() else none -%}
+    {%- for id in selected_resources if root and graph.nodes.get(id, {}).get('config', {}).get('location_root') == root -%}
+        {%- do setting_error(
+            'location_root', 'of ' ~ graph.nodes[id].name ~ ' is ' ~ root ~ ', which holds the tables of another schema',
+            'give each schema its own location_root. Nothing has been written'
+        ) if graph.nodes[id].config.materialized in ['table', 'incremental', 'snapshot', 'seed'] -%}
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro store_owner(table, node, is_new) -%}

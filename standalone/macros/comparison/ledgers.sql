@@ -102,8 +102,9 @@
         select
             is_old, shared_batch, fork,
             max(number) as newest_batch,
-            max_by(arrivals_by, number) rlike '^(messagebox, )?(whole numbers|dates|timestamps)$' as is_in_place,
-            max_by(arrivals_by, number) like 'messagebox%' as has_subscriptions,
+            max_by(arrivals_by, number) as arrivals_by,
+            max_by(_batches.arrivals_by, number) rlike '^(messagebox, )?(whole numbers|dates|timestamps)$' as is_in_place,
+            max_by(_batches.arrivals_by, number) like 'messagebox%' as has_subscriptions,
             max(last_clock) as own_clock,
             max(arrivals_to) as own_arrivals_to,
             max(inputs_to) as own_inputs_to,

@@ -12,7 +12,7 @@
     ) -%}
     {%- set row_key = names.row_key if names.row_key in types else '_row_key' -%}
     {%- set rule = resequencer.ordering_rule(table, as_of=none, **given) -%}
-    {%- do resequencer._check_no_row_deleted(table, rule, names) -%}
+    {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
 
     {#- The key has the run in which a row landed, and the row's place among the copies of its number. -#}
     {%- set arrival_order = [
@@ -45,16 +45,17 @@
     )
 {%- endmacro %}
 
-{% macro _check_no_row_deleted(table, rule, names) -%}
-    {#- A deleted row would look like a gap. -#}
+{% macro _check_no_row_deleted(table, rule, names, row_key) -%}
+    {#- A deleted row would look like a gap. If `sequence` was edited, the hash in the row's key still shows the stored sequence. -#}
     {%- set query -%}
         select 1
         from {{ table }}
-        group by {{ rule.sequence_key }}
+        group by {sequence}
         having max({{ names.release_position }}) > count({{ names.release_position }})
         limit 1
     {%- endset -%}
-    {%- if run_query(query).rows -%}
+    {%- if run_query(query.replace('{sequence}', rule.sequence_key)).rows
+        and run_query(query.replace('{sequence}', 'split(' ~ row_key ~ ", '-')[1]")).rows -%}
         {%- do exceptions.raise_compiler_error(
             'The table ' ~ table ~ ' lacks released rows of a sequence, so the others cannot be judged again.'
             ~ ' Fix: give as `old` a view that has only whole sequences.'

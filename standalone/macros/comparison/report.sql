@@ -17,7 +17,7 @@
     {%- endfor -%}
 
     {%- set notes = ['Old: `' ~ old.replace('`', '') ~ '`. New: `' ~ new.replace('`', '') ~ '`.'] -%}
-    {%- do notes.extend(resequencer._notes_on_ledgers(old, new)) if not key -%}
+    {%- do notes.extend(resequencer._notes_on_ledgers(old, new, fail_on_difference)) if not key -%}
     {%- do resequencer._print_report(resequencer.compare_verdicts(old, new, key, prefix), notes, fail_on_difference) -%}
 {%- endmacro %}
 
@@ -45,27 +45,44 @@
     {%- do return(found[0]) -%}
 {%- endmacro %}
 
-{% macro _notes_on_ledgers(old, new) -%}
+{% macro _notes_on_ledgers(old, new, fail_on_difference) -%}
+    {#- Says what the comparison leaves out. -#}
     {%- set query -%}
-        select
-            string(unix_micros(min(clock))), max(has_gone_on), string(max(if(fork is null, shared_batch, null))), count(*)
-        from ({{ resequencer.ledger_horizon(old, new) }})
+        select to_json(struct(*, unix_micros(clock) as clock_us)) from ({{ resequencer.ledger_horizon(old, new) }}) order by is_old
     {%- endset -%}
-    {%- set clock_us, has_gone_on, copied_batch, count = run_query(query).rows[0] -%}
-    {%- if count < 2 -%}
+    {%- set sides = [] -%}
+    {%- for row in run_query(query).rows -%}{%- do sides.append(fromjson(row[0])) -%}{%- endfor -%}
+    {%- if sides | length < 2 -%}
         {%- do exceptions.raise_compiler_error('One of ' ~ old ~ ' and ' ~ new ~ ' has no batch yet. Fix: run it first.') -%}
     {%- endif -%}
 
-    {%- set notes = [] -%}
-    {%- if has_gone_on -%}
-        {%- set clock = modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=clock_us | int) -%}
-        {%- do notes.append('Both are compared as of ' ~ clock ~ ' UTC. Later arrivals are left out, and later verdicts count as pending.') -%}
+    {%- set notes, of_new = [], sides[0] -%}
+    {%- if sides | selectattr('has_gone_on') | list -%}
+        {%- set clock = modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=of_new.clock_us) -%}
+        {%- do notes.append('Both are compared as of ' ~ clock ~ ' UTC. Later arrivals are left out, and later verdicts are pending.') -%}
     {%- endif -%}
-    {%- if copied_batch -%}
-        {%- do notes.append(
-            '**Both ledgers have the same batches up to number ' ~ copied_batch ~ '.**'
-            ~ ' If the new one is a clone, an edit has not changed those verdicts. Run it with `--full-refresh` first.'
-        ) -%}
+
+    {%- if 'fork' in of_new and of_new.is_in_place and 'arrivals_to' in of_new -%}
+        {%- set query -%}
+            select count(distinct intake, place)
+            from {{ new }}
+            where
+                disposition in ('released', 'bypass', 'failure', 'nohit', 'pending')
+                and intake <= {{ of_new.arrivals_to }} and ingest between {{ of_new.fork + 1 }} and {{ of_new.newest_batch }}
+        {%- endset -%}
+        {%- for count in run_query(query).rows[0] if count -%}
+            {%- do notes.append(
+                '**Only the new ledger has {:,} rows with old cursor values.** They have landed since, or an edit has added them.'
+                ' They are left out.'.format(count | int)
+            ) -%}
+        {%- endfor -%}
+    {%- elif 'fork' in of_new and ' of each ' in of_new.arrivals_by -%}
+        {%- do notes.append('The rebuild has read stored copies of the rows, so an edit of the input model does not show.') -%}
+    {%- elif 'fork' not in of_new and 'shared_batch' in of_new
+        and 'CLONE' in run_query('describe history ' ~ new).columns['operation'].values() -%}
+        {%- set warning = 'The new ledger is a clone that was not rebuilt, so no edit has changed its old verdicts.' -%}
+        {%- set fix = ' Fix: run it with --full-refresh, and without the config full_refresh=false.' -%}
+        {%- do exceptions.raise_compiler_error(warning ~ fix) if fail_on_difference else notes.append('**' ~ warning ~ '**' ~ fix) -%}
     {%- endif -%}
     {%- do return(notes) -%}
 {%- endmacro %}

@@ -44,28 +44,30 @@ compared as (
         on {% for column in arrival_columns -%}
         {{ 'and ' if not loop.first }}arrivals.{{ column }} <=> verdicts.{{ column }}
         {% endfor %}
-    where coalesce(arrivals.arrival_count, 0) <> coalesce(verdicts.verdict_count, 0)
 
 )
 
 {% if may_change -%}
--- An edit leaves a verdict without its arrival, and at most one other arrival without a verdict.
--- So a lost verdict shows in the sum, and a doubled one as a repeated value.
+-- An edit leaves a verdict without its arrival, and at most one other arrival without a verdict. So only these are faults.
 select *
 from (
     select
         *,
         sum(coalesce(verdict_count, 0) - coalesce(arrival_count, 0)) over (
             partition by {{ arrival_columns | reject('eq', may_change) | join(', ') or 'true' }}
-        ) as surplus
+        ) as surplus,
+        sum(verdict_count) over same_value > sum(arrival_count) over same_value as is_read_twice
     from compared
+    window same_value as (partition by {{ may_change }})
 )
 where
+    -- A verdict is lost.
     surplus < 0 and arrival_count > coalesce(verdict_count, 0)
+    -- A verdict of an edited arrival is doubled.
     or surplus > 0 and verdict_count > coalesce(arrival_count, 1)
-    or verdict_count > arrival_count
+    or is_read_twice
 {%- else -%}
-select * from compared
+select * from compared where coalesce(arrival_count, 0) <> coalesce(verdict_count, 0)
 {%- endif %}
 
 {% endtest %}

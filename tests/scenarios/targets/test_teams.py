@@ -2,6 +2,7 @@
 
 import json
 import random
+import shlex
 import shutil
 import subprocess
 from datetime import UTC, datetime, timedelta
@@ -112,15 +113,18 @@ def test_a_team_builds_edits_compares_and_merges(team, tmp_path):
 @LONG
 def test_three_commands_compare_a_setting_a_macro_and_a_model(team, tmp_path):
     keep_tables_in(team, tmp_path / "{{ target.schema }}")
+    team.project["models"]["shop"] = {"+location_root": str(tmp_path / "{{ target.schema }}")}
+    team.save()
     team.land(ONE_LATE)
     team.build_production()
-    # The first of these is late only because it lands late. The second one's timer ends before the comparison.
+    # The first of these is released late only because it lands late.
     soon = datetime.now(UTC) + timedelta(seconds=1)
     team.land([(2, "b", 2, NOON, "new"), (2, "c", 2, soon, "new")])
     team.build_production()
     team.land([(3, "b", 1, NOON, "new")])
     versions = team.versions()
-    assert team.compare().startswith("### 0 of 5 verdicts differ")
+    team.follow("docs/teams.md", 1)
+    assert team.log[-1].startswith("### 0 of 5 verdicts differ")
 
     (team.root / "macros").mkdir()
     (team.root / "macros/rule.sql").write_text(
@@ -137,6 +141,9 @@ def test_three_commands_compare_a_setting_a_macro_and_a_model(team, tmp_path):
     arguments = f"{{old: {team.schema}.resequencer__ledger, fail_on_difference: true}}"
     said = team.refusal("run-operation", "resequencer.print_verdict_changes", "--target", "ci", "--args", arguments)  # fmt: skip
     assert "1 of 5 verdicts differ" in said
+    team.dbt(*shlex.split(blocks(read("docs/comparing-verdicts.md"), "sh")[1].replace("production", str(team.root / "production")).splitlines()[0])[1:])  # fmt: skip
+    said = team.refusal("run-operation", "resequencer.print_verdict_changes", "--target", "ci", "--args", arguments)  # fmt: skip
+    assert "a clone that was not rebuilt" in said
     assert team.versions() == versions
 
 
@@ -148,6 +155,9 @@ def test_an_edit_may_filter_old_rows_but_not_add_them(team):
     team.edit("models/stg_events.sql", "status <> 'hidden'", "status = 'new'")
     team.build_production()
     team.edit("models/stg_events.sql", "status = 'new'", "true")
+    assert "one_verdict_per_arrival" in team.refusal("build")
+    assert "Only the new ledger has 1 rows with old cursor values" in team.compare()
+    team.edit("models/stg_events.sql", "select load_id,", "select load_id + 1000 as load_id,")
     assert "one_verdict_per_arrival" in team.refusal("build")
 
 
@@ -198,7 +208,7 @@ def test_the_recipes_for_a_second_input(team):
     team.project["vars"] |= rulesets
     team.save()
     assert "one_verdict_per_arrival" in team.refusal("build")
-    team.dbt("build", "--full-refresh")
+    team.dbt("build", "--full-refresh", "--select", "resequencer__ledger+")
     payments = "select sequence_number from {}.resequencer__released where ruleset = 'payments' order by 1"
     assert team.rows(payments.format("{s}")) == [(1,)]
 
