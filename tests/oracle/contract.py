@@ -83,6 +83,7 @@ class Ruleset:
     restart_silence_us: int | None = None
     restart_within_us: int | None = None
     restart_repeat: bool = False
+    restart_declared: bool = False
     reopen_after_us: int | None = None
     unique_ids_us: int | None = None
 
@@ -90,7 +91,7 @@ class Ruleset:
     def restarts(self) -> bool:
         """Whether a sender may restart under the same id."""
         marks = (self.restart_backward, self.restart_forward, self.restart_silence_us)
-        return self.restart_repeat or any(mark is not None for mark in marks)
+        return self.restart_repeat or self.restart_declared or any(mark is not None for mark in marks)
 
     @property
     def compares(self) -> bool:
@@ -237,6 +238,7 @@ class Arrival:
     identity: str | None = None
     span_to: int | None = None
     previous: int | None = None
+    declares_restart: bool = False
 
 
 @dataclass(frozen=True)

@@ -10,6 +10,8 @@ from .epochs import EpochBuffer
 from .numbered import NumberedBuffer
 from .numbering import WindowNumbering
 
+REMEMBERED_DECLARATIONS = 100
+
 
 class RestartBuffer(EpochBuffer):
     """One buffer per epoch. A restart or ``reopen`` starts the next epoch.
@@ -22,6 +24,7 @@ class RestartBuffer(EpochBuffer):
         self.ruleset = ruleset
         self.candidate: Landed | None = None
         self.arrived_us: int | None = None
+        self.declarations: list[tuple[int | None, str]] = []
 
     @property
     def newest(self) -> NumberedBuffer:
@@ -36,8 +39,8 @@ class RestartBuffer(EpochBuffer):
 
         * If it confirms the candidate, an epoch opens at its arrival and contains both. Otherwise the
           candidate is judged just before it.
-        * It then opens an epoch if it ends a period of inactivity, or duplicates a number with a different
-          body.
+        * It then opens an epoch if it declares a restart, ends a period of inactivity, or duplicates a number
+          with a different body. The first message of a sequence has no epoch to end.
         * If it is outside the epoch's window, it becomes the next candidate.
         * A message with an ``invalid_key`` is not part of the sequence. It confirms nothing and ends nothing.
         """
@@ -47,6 +50,7 @@ class RestartBuffer(EpochBuffer):
             self.judge(landed)
             return
         inactive_since_us, self.arrived_us = self.arrived_us, landed.effective_us
+        declares = self.note_declaration(landed.arrival) and inactive_since_us is not None
         candidate, self.candidate = self.candidate, None
         if candidate is not None and self.confirms(candidate, landed):
             self.restart(candidate, landed.effective_us)
@@ -57,7 +61,7 @@ class RestartBuffer(EpochBuffer):
             self.judge_candidate(candidate, landed.effective_us)
             # Without a bake time it is ready at once, and may have ended the epoch.
             self.newest.fire_timers(landed.effective_us)
-        begins = self.ends_inactivity(inactive_since_us, landed) or self.conflicts_with_held(landed)
+        begins = declares or self.ends_inactivity(inactive_since_us, landed) or self.conflicts_with_held(landed)
         if begins and self.can_restart(landed):
             self.restart(landed, landed.effective_us)
             self.judge(landed)
@@ -115,6 +119,14 @@ class RestartBuffer(EpochBuffer):
         assert isinstance(candidate.arrival, Arrival)
         assert isinstance(landed.arrival, Arrival)
         return self.newest.is_successor(candidate.arrival, landed.arrival)
+
+    def note_declaration(self, arrival: Arrival) -> bool:
+        """Whether it declares a restart, and is no copy. A copy has the same number and body, or without a body the same id."""
+        declaration = (arrival.key, arrival.message_id if arrival.body is None else arrival.body)
+        if not (self.ruleset.restart_declared and arrival.declares_restart) or declaration in self.declarations:
+            return False
+        self.declarations = [*self.declarations, declaration][-REMEMBERED_DECLARATIONS:]
+        return True
 
     def ends_inactivity(self, since_us: int | None, landed: Landed) -> bool:
         silence_us = self.ruleset.restart_silence_us
