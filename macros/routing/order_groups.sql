@@ -31,7 +31,7 @@
         Null if not set: bake_us, alarm_us, session_us, heartbeat_us, max_stand_ins, session_size, wrap_at, partial_us, start_after_us.
         From _delivery_setting: delivers, is_reported, is_acknowledged, on_failure, max_attempts, retry_us, expire_us.
         From restart_setting: follows and max_gap. If any group uses them, also restarts, begins_by_repeat, backward, forward, silence_us,
-        within_us, reopen_after_us and unique_us.
+        within_us, reopen_after_us, unique_us and declared_by.
     -#}
     {%- set known_as = '_resequencer_rows ' ~ context.get('_resequencer_bake_times') ~ context.get('_resequencer_bake_periods') -%}
     {%- if rulesets is none and known_as in context -%}{%- do return(context[known_as]) -%}{%- endif -%}
@@ -76,7 +76,7 @@
         'wrap_at', 'partial_us', 'start_after_us', 'ttl_us', 'expire_us', 'max_attempts', 'retry_us', 'max_gap',
     ], 'bigint')) -%}
     {%- if groups.values() | selectattr('follows') | list or groups.values() | rejectattr('unique_us', 'none') | list -%}
-        {%- do types.update(dict.fromkeys(['restarts', 'begins_by_repeat'], 'boolean')) -%}
+        {%- do types.update(dict.fromkeys(['restarts', 'begins_by_repeat'], 'boolean'), declared_by='string') -%}
         {%- do types.update(dict.fromkeys(['backward', 'forward', 'silence_us', 'within_us', 'reopen_after_us', 'unique_us'], 'bigint')) -%}
     {%- endif -%}
     {%- if groups.values() | selectattr('auto') | list -%}

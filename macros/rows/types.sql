@@ -172,6 +172,7 @@
             'suspends_us': 'bigint', 'begins_at': 'bigint', 'first_us': 'bigint', 'gate': '{delivery_state}', 'reference': 'bigint',
             'arrived_us': 'bigint', 'restarted_us': 'bigint', 'bypassed_in_a_row': 'bigint', 'given_up_to': 'bigint',
             'pending_numbers': 'bigint', 'skipped_count': 'bigint',
+            'declarations': 'array<string>',
         },
 
         'link': {
@@ -184,7 +185,8 @@
             'filled_by': 'string',
             'was_met': 'boolean', 'ready_moment': '{moment}', 'release_position': 'bigint', 'session_end_us': 'bigint',
             'baking_since_us': 'bigint', 'removed_at': '{moment}', 'original_arrival': '{moment}',
-            'compared_with': 'struct<position: bigint>', 'is_first_of_id': 'boolean', 'is_candidate': 'boolean', 'closes_at': '{moment}',
+            'compared_with': 'struct<position: bigint, declarations: array<string>>',
+            'is_first_of_id': 'boolean', 'is_candidate': 'boolean', 'closes_at': '{moment}',
             'resumes_at': '{moment}', 'ends_at': '{moment}', 'link': '{link}',
         },
 
@@ -207,6 +209,7 @@
             'arrived_us': 'bigint',
             'came': 'array<bigint>', 'came_up_to': 'bigint', 'missing': 'array<struct<range_start: bigint, range_end: bigint>>',
             'candidate': '{event}', 'subject': '{event}', 'stops_us': 'bigint', 'failing': 'array<string>',
+            'declarations': 'array<string>',
         },
 
         'batch': {

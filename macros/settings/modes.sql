@@ -15,7 +15,7 @@
         Taken from the ruleset's fields: session_us, is_tumbling, heartbeat_us, on_gap, max_stand_ins, holds_whole, partial_us,
         is_descending, wrap_at, reopens, releases_repeats, replaces, session_size, on_overflow.
         From _delivery_setting: delivers, is_reported, is_acknowledged, on_failure, max_attempts, retry_us, expire_us.
-        From restart_setting: restarts, backward, forward, silence_us, within_us, begins_by_repeat, max_gap, reopen_after_us, unique_us,
+        From restart_setting: restarts, backward, forward, silence_us, within_us, begins_by_repeat, declared_by, max_gap, reopen_after_us, unique_us,
         follows.
         From link_setting: linked_by, link.
     -#}

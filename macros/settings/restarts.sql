@@ -3,7 +3,7 @@
         The fields for senders that restart under the same id, and for other checks against earlier messages (docs/ordering-options.md):
           restarts           whether restarts are detected (restart)
           backward, forward  how far a number may be behind or ahead of the epoch's highest and still belong to it; none: no limit
-          silence_us, within_us, begins_by_repeat
+          silence_us, within_us, begins_by_repeat, declared_by
                              the other fields of restart
           max_gap            how far a number may be ahead of the highest; none: no limit
           reopen_after_us    for this time after an end, duplicates of its numbers open no epoch
@@ -13,7 +13,7 @@
     -#}
     {%- set fields = {
         'restarts': false, 'backward': none, 'forward': none, 'silence_us': none, 'within_us': none, 'begins_by_repeat': false,
-        'max_gap': none, 'reopen_after_us': none, 'unique_us': none,
+        'declared_by': none, 'max_gap': none, 'reopen_after_us': none, 'unique_us': none,
     } -%}
     {%- set reopens = entry.get('reopen') is not none and boolean_setting(setting ~ '.reopen', entry.reopen) -%}
     {%- for name, field in {'unique_ids': 'unique_us', 'reopen_after': 'reopen_after_us'}.items() if entry.get(name) is not none -%}
@@ -57,20 +57,20 @@
         {%- if restart.get('repeat') is not none -%}
             {%- do fields.update({'begins_by_repeat': boolean_setting(setting ~ '.restart.repeat', restart.repeat)}) -%}
         {%- endif -%}
-        {%- do fields.update({
-            'restarts': fields.begins_by_repeat or [fields.backward, fields.forward, fields.silence_us] | reject('none') | list | length > 0
-        }) -%}
+        {%- do fields.update(declared_by=_declaring_property(setting ~ '.restart.declared_by', restart.get('declared_by'))) -%}
+        {%- set signs = [fields.backward, fields.forward, fields.silence_us, fields.declared_by] | reject('none') | list -%}
+        {%- do fields.update({'restarts': fields.begins_by_repeat or signs | length > 0}) -%}
         {%- if not fields.restarts -%}
             {%- do setting_error(
                 setting ~ '.restart',
                 'has no field that detects a restart',
-                'add backward, forward, silence or repeat, or remove restart'
+                'add backward, forward, silence, repeat or declared_by, or remove restart'
             ) -%}
         {%- endif -%}
         {%- if fields.within_us is not none and counter_count is none and fields.backward is none and fields.forward is none -%}
             {%- do setting_error(
                 setting ~ '.restart.within',
-                'is set, but silence and repeat do not wait for confirmation',
+                'is set, but silence and repeat do not wait for confirmation, and neither does declared_by',
                 'remove it, or set backward or forward'
             ) -%}
         {%- endif -%}
@@ -134,4 +134,16 @@
         ),
     }) -%}
     {%- do return(fields) -%}
+{%- endmacro %}
+
+{% macro _declaring_property(setting, name) -%}
+    {%- if name is not none and (name is not string or not name or '##' in name or name in canonical_columns()) -%}
+        {%- do setting_error(
+            setting, 'is ' ~ name | tojson,
+            "name a property, such as is_birth, and set it in resequencer__columns.properties: map('is_birth', kind = 'birth')"
+        ) -%}
+    {%- elif name is not none and has_subscriptions() -%}
+        {%- do setting_error(setting, 'is set, but the ledger has no properties with subscriptions', 'use backward or silence instead') -%}
+    {%- endif -%}
+    {%- do return(name) -%}
 {%- endmacro %}

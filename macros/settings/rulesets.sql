@@ -46,7 +46,7 @@
                 ('max_attempts', 'max_attempts'), ('retry_us', 'retry_after'), ('expire_us', 'expire_after'),
                 ('max_gap', 'max_gap'), ('restarts', 'restart'), ('backward', 'restart'), ('forward', 'restart'), ('silence_us', 'restart'),
                 ('within_us', 'restart'), ('begins_by_repeat', 'restart'), ('reopen_after_us', 'reopen_after'), ('unique_us', 'unique_ids'),
-                ('linked_by', ruleset.mode.linked_by or first.mode.linked_by),
+                ('declared_by', 'restart'), ('linked_by', ruleset.mode.linked_by or first.mode.linked_by),
             ] if ruleset.mode[field] != first.mode[field] -%}
                 {%- do differing.append(name) -%}
             {%- endfor -%}

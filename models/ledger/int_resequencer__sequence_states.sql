@@ -102,6 +102,7 @@ final as (
         {{ restart_reference() }} as reference,
         greatest(before.arrived_us, arrived_us) as arrived_us,
         coalesce(before.restarted_us, restarted_us) as restarted_us,
+        nullif(coalesce(compared_with.declarations, before.declarations), array()) as declarations,
         {% endif %}
         {% if uses('delivery_tracking') %}
         delivery_state as gate,

@@ -34,7 +34,7 @@ unit_tests:
               cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as last_key_value, cast(null as {% raw %}{{ row_type('key_value') }}{% endraw %}) as before_last_key_value,
               cast(null as struct<known_at: {% raw %}{{ row_type('moment') }}{% endraw %}>) as last, cast(null as {% raw %}{{ row_type('moment') }}{% endraw %}) as kept_at,
               cast(array() as array<{% raw %}{{ row_type('moment') }}{% endraw %}>) as bypassed_at, cast(array() as array<{% raw %}{{ row_type('skipped_range') }}{% endraw %}>) as skipped,
-              cast(null as struct<position: bigint>) as compared_with, named_struct('negated_release_us', -9L) as top, array('m') as message_ids,
+              cast(null as struct<position: bigint, declarations: array<string>>) as compared_with, named_struct('negated_release_us', -9L) as top, array('m') as message_ids,
               1L as received_count, 1L as released_count, 0L as duplicate_count, 0L as late_count, 1L as settled_numbers, 0L as pending_count,
               0L as given_up_places, 9L as updated_us, 7L as first_us, 1L as first_ready, nothing as threshold_before, nothing as lowest_held, nothing as highest_dropped,
               nothing as closed_us, nothing as newest_position, nothing as gap_seen_us, nothing as suspends_after_us, nothing as highest_counted, nothing as arrived_us,

@@ -61,7 +61,9 @@ class RestartBuffer(EpochBuffer):
             self.judge_candidate(candidate, landed.effective_us)
             # Without a bake time it is ready at once, and may have ended the epoch.
             self.newest.fire_timers(landed.effective_us)
-        begins = declares or self.ends_inactivity(inactive_since_us, landed) or self.conflicts_with_held(landed)
+        begins = (
+            declares or self.ends_inactivity(inactive_since_us, landed) or self.conflicts_with_held(landed)
+        )
         if begins and self.can_restart(landed):
             self.restart(landed, landed.effective_us)
             self.judge(landed)
@@ -123,7 +125,10 @@ class RestartBuffer(EpochBuffer):
     def note_declaration(self, arrival: Arrival) -> bool:
         """Whether it declares a restart, and is no copy. A copy has the same number and body, or without a body the same id."""
         declaration = (arrival.key, arrival.message_id if arrival.body is None else arrival.body)
-        if not (self.ruleset.restart_declared and arrival.declares_restart) or declaration in self.declarations:
+        if (
+            not (self.ruleset.restart_declared and arrival.declares_restart)
+            or declaration in self.declarations
+        ):
             return False
         self.declarations = [*self.declarations, declaration][-REMEMBERED_DECLARATIONS:]
         return True

@@ -323,6 +323,7 @@ def restarting_rulesets(draw: st.DrawFn) -> Ruleset:
         restart_backward=draw(st.sampled_from([None, None, 1, 3])),
         restart_silence_us=draw(st.sampled_from([None, None, 3, 6])),
         restart_repeat=draw(st.sampled_from([False, False, True])),
+        restart_declared=draw(st.sampled_from([False, False, True])),
         reopen_after_us=draw(st.sampled_from([None, 4])) if reopen else None,
         unique_ids_us=draw(st.sampled_from([None, None, None, 4])),
     )
@@ -464,6 +465,7 @@ def arrivals(draw: st.DrawFn, ruleset: Ruleset, with_last: bool = True) -> Arriv
         identity=None if ruleset.time_to_live_us is None else draw(identities()),
         span_to=span_to,
         previous=previous,
+        declares_restart=ruleset.restart_declared and draw(st.integers(0, 2)) == 0,
     )
 
 

@@ -363,6 +363,7 @@ def settings_of(ruleset: Ruleset) -> dict[str, Any]:
         "silence": as_duration(ruleset.restart_silence_us),
         "within": as_duration(ruleset.restart_within_us) if ruleset.restarts else None,
         "repeat": ruleset.restart_repeat or None,
+        "declared_by": "boot" if ruleset.restart_declared else None,
     }
     given_settings |= {
         "span_to": "##linked##" if ruleset.link == "span_to" else None,
@@ -500,6 +501,7 @@ def record(ruleset: Ruleset, arrival: Arrival | Claim, place: int, number: int) 
         }
         linked = arrival.span_to if ruleset.link == "span_to" else arrival.previous
         properties |= {} if linked is None else {"linked": str(linked)}
+        properties |= {"boot": "Y" if arrival.declares_restart else "N"} if ruleset.restart_declared else {}
     for more in (key_columns(ruleset, no_key if key is None else key), group_columns(ruleset, number)):
         properties |= more.pop("properties", {})
         columns |= more

@@ -7,6 +7,16 @@ if(rules.linked_by = 'previous', null, message.sequence_total)
 {%- set judged_as -%}
 case when extras.is_candidate then 'candidate' end
 {%- endset %}
+{#- A copy of a message that declares a restart has the same number and body. Without a body, it has the same id. -#}
+{%- set declaration -%}
+{% if has_mode('declared_by') -%}
+case when try_cast(try_element_at(message.properties, rules.declared_by) as boolean)
+    then hex(xxhash64(position, if(message.body is null, xxhash64(message.message_id), body_hash)))
+end
+{%- else -%}
+null
+{%- endif %}
+{%- endset %}
 {%- set reference -%}
 coalesce(stored.state.reference, case when stored.state.arrived_us is null then stored.state.highest_received end)
 {%- endset %}
@@ -60,7 +70,7 @@ gathered as (
             case
                 when kind in ('message', 'fill') and epoch is null then {{ restart_event(
                     'arrival_moment', 'kind', 'position', deadline_us='deadline_us', is_last='message.is_last', total=total,
-                    body_hash='body_hash', width='width', previous='previous', judged_as=judged_as
+                    body_hash='body_hash', width='width', previous='previous', judged_as=judged_as, of_message=declaration
                 ) }}
             end
         ) as events,
@@ -132,7 +142,8 @@ final as (
             end,
             missing,
             null, null, null,
-            failing
+            failing,
+            coalesce(stored.state.declarations, array())
         ) as {{ row_type('comparison') }}) as before
     from numbered
 

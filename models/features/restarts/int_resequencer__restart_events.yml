@@ -55,7 +55,7 @@ unit_tests:
               named_struct('position', cast(null as bigint)) as last,
               named_struct('is_candidate', false, 'state', named_struct(
                   'begins_at', cast(null as bigint), 'reference', 4L, 'highest_received', 4L, 'newest_number', cast(null as bigint), 'closed_us', cast(null as bigint), 'threshold_released_us', 3L,
-                  'gate', named_struct('last_activity_us', cast(null as bigint)), 'updated_us', 4L, 'arrived_us', 4L
+                  'gate', named_struct('last_activity_us', cast(null as bigint)), 'updated_us', 4L, 'arrived_us', 4L, 'declarations', array('a')
               )) as extras
           from values
               ('carried', 'state', 2, 2, null), ('carried', 'message', 2, 4, 4), ('carried', 'message', null, 5, 5), ('idle', 'state', 1, 2, null),

@@ -28,7 +28,7 @@ unit_tests:
               'message' as kind, true as follows, cast(null as bigint) as epoch_before, 1L as newest_epoch, array() as openings, true as is_orderable, true as is_new, name as sequence_id,
               2L as epoch, case when name <> 'plain' then named_struct('opened_by', 'restart', 'begins_at', 9L) end as opening,
               named_struct('us', 5L, 'ingest', 1L, 'arrived_us', 5L, 'intake', 1L, 'place', 5L) as original_arrival, named_struct('us', 5L, 'ingest', 1L, 'arrived_us', 5L, 'intake', 1L, 'place', 5L) as arrival_moment,
-              cast(null as struct<position: bigint>) as compared_with, false as holds_whole, cast(null as bigint) as within_us, 1L as step, case when name <> 'auto' then 1L end as start_number, case when name <> 'auto' then 1L end as start_position,
+              cast(null as struct<position: bigint, declarations: array<string>>) as compared_with, false as holds_whole, cast(null as bigint) as within_us, 1L as step, case when name <> 'auto' then 1L end as start_number, case when name <> 'auto' then 1L end as start_position,
               case when name = 'plain' then named_struct('us', 8L, 'ingest', 1L, 'arrived_us', 8L, 'intake', 1L, 'place', 8L) end as ends_at,
               9L as position, 9L as sequence_number, cast(null as bigint) as deadline_us, '' as dedupe_id, cast(null as string) as rejected_as,
               cast(null as struct<range_start: bigint, range_end: bigint, state: string, detected_us: bigint, blocking_us: bigint>) as skipped,

@@ -51,7 +51,7 @@ known as (
         coalesce(entries.rejected_as, placed.rejected_as) as rejected_as,
         case
             when restarts.found is not null and (order_groups.restarts or order_groups.max_gap is not null)
-                then struct(restarts.found.reference as position)
+                then struct(restarts.found.reference as position, restarts.found.declarations)
         end as compared_with,
         order_groups.holds_whole,
         order_groups.within_us,

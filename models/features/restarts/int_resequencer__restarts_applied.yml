@@ -41,11 +41,11 @@ unit_tests:
         rows: |
           select 1L as sequence_hash, name as sequence_id, 2L as newest_epoch, cast(found as struct<
               openings: array<struct<opened_at: {% raw %}{{ row_type('moment') }}{% endraw %}, begins_at: bigint, opened_by: string>>,
-              placed: array<struct<arrival_moment: {% raw %}{{ row_type('moment') }}{% endraw %}, moved_to: {% raw %}{{ row_type('moment') }}{% endraw %}, number: bigint, rejected_as: string>>, reference: bigint
+              placed: array<struct<arrival_moment: {% raw %}{{ row_type('moment') }}{% endraw %}, moved_to: {% raw %}{{ row_type('moment') }}{% endraw %}, number: bigint, rejected_as: string>>, reference: bigint, declarations: array<string>
           >) as found
           from values
-              ('again', struct(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), array(struct(struct(2, 1, 2, 1, 20), struct(5, 1, 5, 1, 49), 9, null)), 10)),
-              ('waits', struct(slice(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), 1, 0), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, 'awaiting_confirmation')), 1))
+              ('again', struct(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), array(struct(struct(2, 1, 2, 1, 20), struct(5, 1, 5, 1, 49), 9, null)), 10, null)),
+              ('waits', struct(slice(array(struct(struct(5, 1, 5, 1, 49), 9, 'restart')), 1, 0), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, 'awaiting_confirmation')), 1, null))
               as restarts (name, found)
       - input: ref('int_resequencer__entries_positioned')
         format: sql
@@ -62,7 +62,7 @@ unit_tests:
       format: dict
       rows:
         - {sequence_id: again, position: 3, epoch: 2, is_orderable: true, rejected_as: null, deadline_us: 11, ends_at: 'struct(5, 1, 5, 1, 49)', compared_with: null}
-        - {sequence_id: again, position: 9, epoch: 3, is_orderable: true, rejected_as: null, deadline_us: 15, ends_at: null, compared_with: 'struct(10)'}
-        - {sequence_id: again, position: 10, epoch: 3, is_orderable: true, rejected_as: null, deadline_us: 15, ends_at: null, compared_with: 'struct(10)'}
+        - {sequence_id: again, position: 9, epoch: 3, is_orderable: true, rejected_as: null, deadline_us: 15, ends_at: null, compared_with: 'struct(10, null)'}
+        - {sequence_id: again, position: 10, epoch: 3, is_orderable: true, rejected_as: null, deadline_us: 15, ends_at: null, compared_with: 'struct(10, null)'}
         - {sequence_id: waits, position: 9, epoch: 4611686018427387904, is_orderable: false, rejected_as: awaiting_confirmation, deadline_us: 12, ends_at: null, compared_with: null}
         - {sequence_id: others, position: 1, epoch: null, is_orderable: true, rejected_as: null, deadline_us: 11, ends_at: null, compared_with: null}

@@ -105,11 +105,15 @@
         -- The candidate of an earlier run stays one, whatever was dropped or filled since.
         when state.subject.judged_as = 'candidate' then 'candidate'
         when state.subject.judged_as = 'opens' then {{ restart_kind }}
-        -- Inactivity, or a held number with another body, is a restart at once.
+        -- A declaration, inactivity, or a held number with another body is a restart at once.
         when
             {{ may_restart }}
             and (
                 coalesce(state.subject.stands_at.us >= state.arrived_us + rules.silence_us, false)
+                or (
+                    state.has_begun and state.subject.of_message is not null
+                    and not array_contains(state.declarations, state.subject.of_message)
+                )
                 or (rules.begins_by_repeat and exists(
                     state.held,
                     waiting -> waiting.position = state.subject.number and waiting.body_hash <> state.subject.body_hash
@@ -174,6 +178,15 @@
     and waiting.body_hash is not null and coalesce(waiting.position > state.threshold, true)
 {%- endset %}
 {%- set not_dropped %}filter(state.held, waiting -> not ({{ is_dropped }})){% endset %}
+
+{#- Phase end. A message's of_message identifies the restart that it declares. The newest 100 are remembered. -#}
+{%- set declarations_noted -%}
+    case
+        when event.action = 'message' and event.of_message is not null and not array_contains(state.declarations, event.of_message)
+            then slice(array_prepend(state.declarations, event.of_message), 1, 100)
+        else state.declarations
+    end
+{%- endset %}
 with sequences as (
 
     -- needs_held: held messages can affect the epochs. Otherwise the fold need not track them, or the threshold.
@@ -227,6 +240,7 @@ folded as (
                     when phase = 'end' then {% call row_with('state', fields) %}
                         {{ no_event }} as subject,
                         {{ active_us }} as last_us,
+                        {{ declarations_noted }} as declarations,
                         case
                             when event.action = 'message' or (event.action = 'reset' and state.has_begun)
                                 then greatest(state.arrived_us, event.arrival_moment.us)
@@ -413,7 +427,8 @@ final as (
                     'awaiting_confirmation' as rejected_as
                 ))
             end as placed,
-            after.reference
+            after.reference,
+            after.declarations
         ) as found
     from folded
 

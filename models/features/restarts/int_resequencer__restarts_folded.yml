@@ -53,9 +53,9 @@ unit_tests:
               transform(events, one -> {% raw %}{{ restart_event(
                   "named_struct('us', cast(split_part(one, ' ', 2) as bigint), 'ingest', 1L, 'arrived_us', cast(split_part(one, ' ', 2) as bigint), 'intake', 1L, 'place', 10 * cast(split_part(one, ' ', 2) as bigint))",
                   "split_part(one, ' ', 1)", "cast(split_part(one, ' ', 3) as bigint)", is_last="one like '% last%'", body_hash="case when one like '% other%' then 2 else 1 end",
-                  to_position='5', width="case when name = 'spans' then 2 else 0 end", previous="try_cast(split_part(one, ' after ', 2) as bigint)", of_message="'m'"
+                  to_position='5', width="case when name = 'spans' then 2 else 0 end", previous="try_cast(split_part(one, ' after ', 2) as bigint)", of_message="if(one like 'message%', null, 'm')"
               ) }}{% endraw %}) as events,
-              cast(struct(null, null, array(), array(), array(), 1, null, null, false, null, null, array(), null, array(), null, null, null, array()) as {% raw %}{{ row_type('comparison') }}{% endraw %}) as before
+              cast(struct(null, null, array(), array(), array(), 1, null, null, false, null, null, array(), null, array(), null, null, null, array(), array()) as {% raw %}{{ row_type('comparison') }}{% endraw %}) as before
           from values
               ('confirmed', array('message 1 1', 'message 2 9', 'message 3 10')),
               ('refuted', array('message 1 1', 'message 2 9', 'message 3 2')),
@@ -75,17 +75,17 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {sequence_id: confirmed, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 29), 9, "restart")), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 9, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 10, null)), 10)'}
-        - {sequence_id: refuted, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 9, null)), 2)'}
-        - {sequence_id: waits, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, "awaiting_confirmation")), 1)'}
-        - {sequence_id: stopped, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(7, -9223372036854775808, -9223372036854775808, -9223372036854775808, null), 9, null), struct(struct(7, 1, 7, 1, 70), struct(7, 1, 7, 1, 70), 10, "awaiting_confirmation")), 1)'}
-        - {sequence_id: silent, newest_epoch: 1, found: 'struct(array(struct(struct(11, 1, 11, 1, 110), 3, "restart")), array(struct(struct(11, 1, 11, 1, 110), struct(11, 1, 11, 1, 110), 3, null)), 3)'}
-        - {sequence_id: repeats, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 30), 2, "restart")), array(struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 2, null)), 2)'}
-        - {sequence_id: too_far, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, "too_far_ahead")), 1)'}
-        - {sequence_id: wraps, newest_epoch: 1, found: 'struct(array(), array(struct(struct(1, 1, 1, 1, 10), struct(1, 1, 1, 1, 10), 1, null), struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 3, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 4, null)), 4)'}
-        - {sequence_id: reopens, newest_epoch: 1, found: 'struct(array(struct(struct(6, 1, 6, 1, 60), 1, "reopen")), array(struct(struct(6, 1, 6, 1, 60), struct(6, 1, 6, 1, 60), 1, null)), 1)'}
-        - {sequence_id: spans, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 29), 12, "restart")), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 12, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 15, null)), 17)'}
-        - {sequence_id: names, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 29), 9, "restart")), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 9, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 20, null)), 20)'}
-        - {sequence_id: dropped, newest_epoch: 1, found: 'struct(array(), array(struct(struct(4, 1, 4, 1, 40), struct(4, 1, 4, 1, 40), 8, "too_far_ahead")), 1)'}
-        - {sequence_id: suspended, newest_epoch: 1, found: 'struct(array(struct(struct(70, 1, 70, 1, 700), 1, "reopen")), array(struct(struct(70, 1, 70, 1, 700), struct(70, 1, 70, 1, 700), 1, null)), 1)'}
-        - {sequence_id: failing, newest_epoch: 1, found: 'struct(array(struct(struct(80, 1, 80, 1, 800), 1, "reopen")), array(struct(struct(80, 1, 80, 1, 800), struct(80, 1, 80, 1, 800), 1, null)), 1)'}
+        - {sequence_id: confirmed, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 29), 9, "restart")), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 9, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 10, null)), 10, array())'}
+        - {sequence_id: refuted, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 9, null)), 2, array())'}
+        - {sequence_id: waits, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, "awaiting_confirmation")), 1, array())'}
+        - {sequence_id: stopped, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(7, -9223372036854775808, -9223372036854775808, -9223372036854775808, null), 9, null), struct(struct(7, 1, 7, 1, 70), struct(7, 1, 7, 1, 70), 10, "awaiting_confirmation")), 1, array())'}
+        - {sequence_id: silent, newest_epoch: 1, found: 'struct(array(struct(struct(11, 1, 11, 1, 110), 3, "restart")), array(struct(struct(11, 1, 11, 1, 110), struct(11, 1, 11, 1, 110), 3, null)), 3, array())'}
+        - {sequence_id: repeats, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 30), 2, "restart")), array(struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 2, null)), 2, array())'}
+        - {sequence_id: too_far, newest_epoch: 1, found: 'struct(array(), array(struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 9, "too_far_ahead")), 1, array())'}
+        - {sequence_id: wraps, newest_epoch: 1, found: 'struct(array(), array(struct(struct(1, 1, 1, 1, 10), struct(1, 1, 1, 1, 10), 1, null), struct(struct(2, 1, 2, 1, 20), struct(2, 1, 2, 1, 20), 3, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 4, null)), 4, array())'}
+        - {sequence_id: reopens, newest_epoch: 1, found: 'struct(array(struct(struct(6, 1, 6, 1, 60), 1, "reopen")), array(struct(struct(6, 1, 6, 1, 60), struct(6, 1, 6, 1, 60), 1, null)), 1, array())'}
+        - {sequence_id: spans, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 29), 12, "restart")), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 12, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 15, null)), 17, array())'}
+        - {sequence_id: names, newest_epoch: 1, found: 'struct(array(struct(struct(3, 1, 3, 1, 29), 9, "restart")), array(struct(struct(2, 1, 2, 1, 20), struct(3, 1, 3, 1, 29), 9, null), struct(struct(3, 1, 3, 1, 30), struct(3, 1, 3, 1, 30), 20, null)), 20, array())'}
+        - {sequence_id: dropped, newest_epoch: 1, found: 'struct(array(), array(struct(struct(4, 1, 4, 1, 40), struct(4, 1, 4, 1, 40), 8, "too_far_ahead")), 1, array())'}
+        - {sequence_id: suspended, newest_epoch: 1, found: 'struct(array(struct(struct(70, 1, 70, 1, 700), 1, "reopen")), array(struct(struct(70, 1, 70, 1, 700), struct(70, 1, 70, 1, 700), 1, null)), 1, array())'}
+        - {sequence_id: failing, newest_epoch: 1, found: 'struct(array(struct(struct(80, 1, 80, 1, 800), 1, "reopen")), array(struct(struct(80, 1, 80, 1, 800), struct(80, 1, 80, 1, 800), 1, null)), 1, array())'}

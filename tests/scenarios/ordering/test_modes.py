@@ -58,6 +58,21 @@ def test_a_restart_waits_for_its_confirmation_only_within_its_time(seen):
     assert seen.after(SECOND).reasons("pending") == {"s-500": WAITS}
 
 
+def boot(second, body):
+    return message(1, second, message_id=f"boot-{second}", body=body, properties={"boot": "Y"})
+
+
+@Scenario(
+    {"r": {"restart": {"declared_by": "boot"}}},
+    [boot(1, "a"), message(3, 2), boot(3, "b"), boot(10, "b"), message(2, 11), boot(30, "a"), boot(31, "c")],
+)
+def test_a_message_declares_a_restart_and_its_copies_do_not(seen):
+    assert seen.rows("released", "epoch, message_id, released_at") == [
+        (1, "boot-1", 1), (1, "s-3", 3), (2, "boot-3", 3), (2, "s-2", 11), (3, "boot-31", 31),
+    ]  # fmt: skip
+    assert seen.reasons("bypass") == {"boot-10": "duplicate", "boot-30": "duplicate"}
+
+
 @Scenario({"r": {"bake_time": "5s", "heartbeat": "10s"}}, messages((1, 1), (3, 2), (4, 3), (2, 8), (5, 11)))
 def test_messages_leave_at_the_next_heartbeat(seen):
     """They are due at 1, 7, 7 and 11. Message 2 comes a second after its turn."""
