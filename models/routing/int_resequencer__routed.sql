@@ -94,8 +94,6 @@ numbered as (
         {{ by_ruleset('value') }} as key_value,
         {{ by_ruleset('number') }} as key_number,
         case
-            when arrived_at_text rlike '^20[0-9]{12}$'
-                then '. Fix: name its form in resequencer__columns.arrived_at, as in to_timestamp(string(x), "yyyyMMddHHmmss")'
             when arrived_at_text rlike '^[45][0-9]{4}([.][0-9]+)?$'
                 then '. Fix: for a date of Excel, set resequencer__columns.arrived_at to timestamp_seconds((x - 25569) * 86400)'
             when arrived_at_text rlike '^[0-9]+([.][0-9]+)?$'
