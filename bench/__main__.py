@@ -15,6 +15,7 @@ from bench import (
     final_verdicts,
     growth,
     history,
+    hl7,
     macro,
     many_keys,
     package,
@@ -31,7 +32,7 @@ MILLION = 1_000_000
 ROWS = [
     "peers", "final", "final-process", "compare", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
-    "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "soak",
+    "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "hl7", "soak",
 ]  # fmt: skip
 GROUPS = {"waits": list(releases.ROWS), "macro": ["peers"], "sort": ["peers"]}
 
@@ -97,6 +98,7 @@ def _measure(
         "history-routed": lambda: [history.after_routed(lake, count, rounds)],
         "history-delta": lambda: [history.after_many_commits(lake, rounds)],
         "history-files": lambda: [history.after_many_files(lake, 50_000, rounds)],
+        "hl7": lambda: [hl7.growth(lake, arrivals or 200_000, rounds)],
     }
     for row, measure in rows.items():
         if row in chosen:

@@ -45,6 +45,11 @@
             'remove it. The readable part of a broken file is always read, and the file is listed in resequencer__failure'
         ) -%}
     {%- endfor -%}
+    {#- The messages of a protocol are records of text, which only the Python readers find. -#}
+    {%- set is_protocol = format in ['hl7', 'fix'] -%}
+    {%- for option in options if is_protocol and option | lower in ['linesep', 'wholetext'] -%}
+        {%- do setting_error(setting ~ '.options.' ~ option, 'is set, but the format ' ~ format ~ ' finds each message itself', 'remove it') -%}
+    {%- endfor -%}
     {%- do _check_delta_setting(value, options, setting) if format == 'delta' -%}
     {%- set schema = value.get('schema') -%}
     {%- if schema is not none and schema is not string -%}
@@ -77,7 +82,8 @@
         {%- do given.update({option: expand_macro_calls(options[option])}) -%}
     {%- endfor -%}
     {%- do return({
-        'setting': setting, 'format': format, 'path': expand_macro_calls(path), 'options': given, 'schema': schema,
+        'setting': setting, 'path': expand_macro_calls(path), 'options': given, 'schema': schema,
+        'format': 'text' if is_protocol else format, 'protocol': format if is_protocol else none,
         'records': expand_macro_calls(records),
         'read_once': read_once, 'max_record_size': max_size,
         'max_unpacked_size': integer_setting(setting ~ '.max_unpacked_size', value.max_unpacked_size, rules.max_unpacked_size)
@@ -176,7 +182,7 @@
     {%- if value is none or value is not mapping or 'relation' not in value -%}
         {%- set landing = landing_setting(value, setting) -%}
         {%- if landing is not none and landing.format == 'text' -%}
-            {%- do setting_error(setting ~ '.format', 'is text, which has no fields', 'use json, csv, parquet or avro') -%}
+            {%- do setting_error(setting ~ '.format', 'is ' ~ value['format'] ~ ', which has no fields', 'use json, csv, parquet or avro') -%}
         {%- endif -%}
         {%- do return(dict(landing, relation=none) if landing is not none else none) -%}
     {%- endif -%}

@@ -201,6 +201,9 @@
             },
             'silence': {'kind': 'duration', 'example': 'silence: 10m', 'about': 'The pause that indicates a restart.'},
             'repeat': {'kind': 'boolean', 'example': 'repeat: true', 'about': 'Whether a repeated number can indicate a restart.'},
+            'declared_by': {
+                'kind': 'text', 'example': 'declared_by: is_birth', 'about': 'The property that is true in a message that declares a restart.',
+            },
             'within': {'kind': 'duration', 'example': 'backward: 100, within: 5s', 'about': 'How long a restart waits for confirmation.'},
         },
         'stand_in': {
@@ -214,7 +217,7 @@
         },
         'landing': {
             'format': {
-                'kind': 'choice', 'choices': ['json', 'csv', 'parquet', 'avro', 'text', 'kafka', 'delta'],
+                'kind': 'choice', 'choices': ['json', 'csv', 'parquet', 'avro', 'text', 'hl7', 'fix', 'kafka', 'delta'],
                 'about': 'The format of the source.',
             },
             'path': {'kind': 'text', 'about': 'A folder, file or glob that Spark can read.'},

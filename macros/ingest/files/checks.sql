@@ -5,6 +5,12 @@
         glob is a warning.
     -#}
     {%- do _check_landing_encoding(landing) -%}
+    {%- if landing.protocol and not has_python() and flags.WHICH in ['run', 'build'] -%}
+        {%- do setting_error(
+            landing.setting ~ '.format', 'is ' ~ landing.protocol ~ ', which needs the Python readers',
+            'use the adapter sparksession, or read finished files as text (' ~ manual_page('files') ~ '#hl7-and-fix)'
+        ) -%}
+    {%- endif -%}
     {%- set place = landing_place(landing) -%}
     {%- do _check_is_no_table(landing) if landing.format == 'parquet' -%}
     {%- do _check_java_locale(landing) if place.folder.scheme == 'file' and not place.obstacles -%}

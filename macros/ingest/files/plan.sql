@@ -49,6 +49,8 @@
             {%- do to_survey.append(dict(file, before=state, may_wait=may_wait)) -%}
         {%- elif modules.re.search('(?i)[.](zip|xlsx|tgz|tar([.]\\w+)?)$', file.path) -%}
             {%- do notices.setdefault('archive', []).append(file.path) -%}
+        {%- elif landing.get('protocol') -%}
+            {%- do notices.setdefault('protocol', []).append(file.path) -%}
         {%- else -%}
             {%- do settled.append(dict(file, reader='sql', plan={})) -%}
         {%- endif -%}
@@ -115,7 +117,7 @@
     {%- endif -%}
 
     {%- do return({
-        'format': landing.format,
+        'format': landing.get('protocol') or landing.format,
         'options': options,
         'unmapped': unmapped,
         'mapped': mapped,

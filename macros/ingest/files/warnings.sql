@@ -58,6 +58,7 @@
             ~ ' Grant it, or begin their names with an underscore',
         'archive': 'are not read, because archives and workbooks need the Python readers'
             ~ ' (' ~ page ~ '#without-python). Unpack them',
+        'protocol': 'are not read, because HL7 and FIX need the Python readers, which fetch no remote file above 128 MiB. Split them',
         'misnamed': 'are not read, because their names are not UTF-8. Rename them',
         'unavailable': 'could not be fetched from their storage. They are tried again in the next run',
         'too_large': 'could not be read, and are too large to tell a broken file from a fault of the storage.'

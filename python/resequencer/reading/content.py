@@ -7,7 +7,7 @@ import io
 import re
 import zlib
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import chain
@@ -16,7 +16,7 @@ from typing import BinaryIO
 from urllib.parse import unquote, urlsplit
 
 from resequencer.reading.compression import Layer, compression_in, measure
-from resequencer.reading.model import Settings
+from resequencer.reading.model import PROTOCOLS, Settings
 
 CHUNK_SIZE = 1 << 16
 _LEAST_LIMIT, _LARGEST_RATIO = 1_000_000_000, 200
@@ -154,6 +154,8 @@ def unpacked(file: File, twice: bool = False) -> Iterator[bytes]:
 def encoding_of(head: bytes, settings: Settings) -> str:
     """Return Python's name of the encoding: the option, else what the first bytes show, else UTF-8."""
     shown = next((name for name, start in _ENCODINGS.items() if start.match(head)), "utf-8")
+    if settings.format in PROTOCOLS:
+        return shown  # Each message is decoded again, by its own encoding.
     given = codecs.lookup(settings.option("encoding", "charset") or shown).name
     if given in ("utf-16", "utf-32"):
         return shown if shown.startswith(given) else f"{given}-be"
@@ -196,3 +198,12 @@ def _keep_bytes(error: UnicodeError) -> tuple[str, int]:
 
 
 codecs.register_error("resequencer.keep", _keep_bytes)
+
+
+def decoded_again(text: str, *encodings: str | None) -> str | None:
+    """Return text that was read as UTF-8 in the first encoding that fits its bytes, or None."""
+    data = text.encode(errors="surrogateescape")
+    for encoding in filter(None, encodings):
+        with suppress(UnicodeError, LookupError):
+            return data.decode(encoding)
+    return None

@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import NamedTuple
 
+PROTOCOLS = ("hl7", "fix")
+"""The formats whose records are the messages of a protocol."""
 MAX_RECORD_SIZE = 32_000_000
 MAX_TEXT_SIZE = 20_000_000
 """Spark's JSON parser reads no longer text."""

@@ -9,9 +9,11 @@ from urllib.parse import unquote
 from resequencer.reading.archives import Skipped, texts_of
 from resequencer.reading.content import UNDECODED, BrokenFileError, File
 from resequencer.reading.csv_records import csv_records
+from resequencer.reading.fix_records import fix_records
+from resequencer.reading.hl7_records import hl7_records
 from resequencer.reading.json_records import json_records
 from resequencer.reading.lines import text_records, with_usual_line_ends
-from resequencer.reading.model import Record, Settings
+from resequencer.reading.model import PROTOCOLS, Record, Settings
 from resequencer.reading.sheet_records import sheet_records
 from resequencer.reading.workbooks import SheetRow
 
@@ -53,6 +55,10 @@ def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: st
     is_sheet = bool(first) and isinstance(first[0], SheetRow)
     if settings.format == "text":
         records = text_records(chunks, settings)
+    elif settings.format == "hl7":
+        records = hl7_records(chunks, settings)
+    elif settings.format == "fix":
+        records = fix_records(chunks, settings)
     elif settings.format == "json":
         records = json_records(*with_usual_line_ends(chunks, settings))
     elif is_sheet:
@@ -62,7 +68,8 @@ def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: st
     encoding = settings.option("encoding", "charset") or "UTF-8"
     undecoded = f"the record is not {encoding} text. Fix: set options.encoding, for example to windows-1252"
     for record in records:
-        if not record.text.isascii() and UNDECODED.search(record.text):
+        is_named = record.fault and settings.format in PROTOCOLS
+        if not is_named and not record.text.isascii() and UNDECODED.search(record.text):
             record = record._replace(json=None, fault=undecoded, is_readable=False)
         if record.fault:
             fault = UNDECODED.sub("\ufffd", record.fault)

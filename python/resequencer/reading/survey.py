@@ -18,7 +18,7 @@ from resequencer.reading.clean import clean_count
 from resequencer.reading.content import FRAMES, BrokenFileError, File, StorageError, compression_of, decoded
 from resequencer.reading.csv_records import layout_and_lines
 from resequencer.reading.csv_rows import NO_CLOSING_QUOTE
-from resequencer.reading.model import Record, Settings
+from resequencer.reading.model import PROTOCOLS, Record, Settings
 from resequencer.reading.records import BROKEN, records_of
 
 _SETTLE_SECONDS = 2
@@ -126,7 +126,7 @@ def _is_text(file: File, settings: Settings) -> bool:
     is_for_python = settings.format in ("json", "csv") and (
         compression_of(file) in ("zstd", "Snappy") or is_archive(file)
     )
-    return is_for_python or (is_known and not is_for_spark)
+    return is_for_python or settings.format in PROTOCOLS or (is_known and not is_for_spark)
 
 
 def _plan_for_spark(file: File, settings: Settings, state: State) -> Plan:
@@ -143,7 +143,9 @@ def _plan_for_spark(file: File, settings: Settings, state: State) -> Plan:
 
 
 def _plan_if_clean(file: File, settings: Settings, state: State) -> Plan | None:
-    first = None if is_archive(file) else next(records_of(file, settings), None)
+    first = (
+        None if is_archive(file) or settings.format in PROTOCOLS else next(records_of(file, settings), None)
+    )
     if first is None or (settings.format == "json" and first.json is not None):
         return None
     count = clean_count(file, settings)
