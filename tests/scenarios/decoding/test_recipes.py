@@ -160,7 +160,9 @@ def test_recipes_over_spark_connect(tmp_path: Path) -> None:
 
 @pytest.mark.long(part="inputs")
 @pytest.mark.parametrize("seed", range(TIMES))
-@pytest.mark.parametrize("name", [recipe.name for recipe in RECIPES if recipe.format in ("json", "text")])
+@pytest.mark.parametrize(
+    "name", [recipe.name for recipe in RECIPES if recipe.format in ("json", "text", "hl7", "fix")]
+)
 def test_one_corrupted_record_in_the_first_run_changes_none_of_a_recipe(
     project: Project, name: str, seed: int
 ) -> None:
@@ -191,7 +193,11 @@ def decoded(project: Project) -> Counter[str]:
 def records_of(recipe: Recipe) -> tuple[str | None, list[str]]:
     """What ends a record (none: each file is one), and the records of all files."""
     options = recipe.variables["landing"].get("options", {})
-    ends = None if options.get("wholetext") else options.get("lineSep", "\n")
+    ends = (
+        None
+        if options.get("wholetext")
+        else options.get("lineSep", "\x1c\r" if recipe.format == "hl7" else "\n")
+    )
     texts = recipe.files.values()
     records = [record for text in texts for record in ([text] if ends is None else text.split(ends))]
     return ends, [record for record in records if record.strip()]
