@@ -11,6 +11,8 @@ import pyarrow.parquet as pq
 import pytest
 from deltalake import DeltaTable, write_deltalake
 from tests.support.packing import PACKERS, workbook, zipped
+from tests.support.recipes import FOLDER, read_recipe
+from tests.support.senders import captured_files
 
 from resequencer.proposing import ProposalError, propose, sampling
 
@@ -193,3 +195,31 @@ def test_a_readme_in_an_archive_is_left_out(tmp_path):
 def test_records_without_a_number_are_counted(tmp_path):
     (tmp_path / "a.csv").write_text("sequence_id,sequence_number\na,1\na,2\na,3\na,\n")
     assert "1 record would fail without a number in sequence_number." in propose(tmp_path).reasons
+
+
+def land_capture(folder, kind):
+    for name, content in captured_files(kind).items():
+        (folder / name).write_bytes(content)
+    return folder
+
+
+@pytest.mark.parametrize("kind", ["hl7", "fix"])
+def test_hl7_and_fix_get_the_settings_of_their_recipes(tmp_path, kind):
+    proposal, recipe = propose(land_capture(tmp_path, kind)), read_recipe(FOLDER / f"{kind}.md").variables
+    assert proposal.landing == recipe["landing"] | {"path": str(tmp_path)}
+    assert (proposal.columns, proposal.rulesets) == (recipe["columns"], recipe["rulesets"])
+    with pytest.raises(ProposalError, match="has no named fields"):
+        propose(tmp_path, number="34")
+
+
+def test_the_event_logs_of_quickfix_are_left_out(tmp_path):
+    (land_capture(tmp_path, "fix") / "FIX.4.4-A-B.event.log").write_text(
+        "20270102-17:07:06: Created session\n"
+    )
+    assert propose(tmp_path).landing["options"] == {"pathGlobFilter": "*.messages*"}
+
+
+def test_a_counter_of_16_bits_that_wraps(tmp_path):
+    assert (
+        propose(land_capture(tmp_path, "rtp")).ruleset.items() >= {"wrap_at": 65536, "start": "auto"}.items()
+    )

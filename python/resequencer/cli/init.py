@@ -65,16 +65,16 @@ def main(arguments: Sequence[str]) -> int:
         )
     except ProposalError as error:
         raise CommandError(str(error)) from error
-    ruleset = {"name": "messages", **proposal.ruleset}
+    rulesets = proposal.rulesets or [{"name": "messages", **proposal.ruleset}]
     if given.bake_time:
-        ruleset["bake_time"] = given.bake_time
+        rulesets = [ruleset | {"bake_time": given.bake_time} for ruleset in rulesets]
     # A folder inside the project moves with it.
     landing = {**proposal.landing, "path": proposal.landing["path"].removeprefix(f"{Path.cwd()}/")}
-    _write({"lean": True, "landing": landing, "columns": proposal.columns, "rulesets": [ruleset]})
+    _write({"lean": True, "landing": landing, "columns": proposal.columns, "rulesets": rulesets})
 
     print(*proposal.reasons, sep="\n")
-    if given.bake_time:
-        print(f"A message waits at most {given.bake_time} for a missing number.")
+    if bake_time := rulesets[0].get("bake_time"):
+        print(f"A message waits at most {bake_time} for a missing number.")
     else:
         print("A message waits for a missing number forever. A bake_time in the ruleset limits the wait.")
     if landing["path"].startswith("s3a:"):

@@ -16,6 +16,8 @@ class Proposal:
     """The value of `resequencer__columns`."""
     ruleset: dict[str, Any] = field(default_factory=dict)
     """The fields of a ruleset that the data needs."""
+    rulesets: list[dict[str, Any]] = field(default_factory=list)
+    """Whole rulesets, for a protocol. They take the place of `ruleset`."""
     reasons: list[str] = field(default_factory=list)
     """One sentence for each choice."""
 

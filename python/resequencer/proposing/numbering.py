@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import pairwise, zip_longest
 
 from resequencer.proposing.fields import MOST, Field, field_for, listed, undecided
 from resequencer.proposing.model import ProposalError
@@ -21,6 +21,8 @@ _SEQUENCE_NAME = (
 )
 _MAX_CANDIDATES = 20
 _CLEAR_LEAD = 0.15
+COUNTER_SIZE = 1 << 16
+_NEAR_WRAP = 1000
 
 
 @dataclass(frozen=True)
@@ -35,6 +37,8 @@ class Numbering:
     """The share of the records that repeat no number of their sequence."""
     dense: float
     """The share of neighbouring numbers that differ by 1."""
+    wraps: bool
+    """The numbers have 16 bits, and a sequence passes from the highest ones to the lowest."""
 
     @property
     def names(self) -> int:
@@ -98,7 +102,19 @@ def _measured(sequence: Field | None, number: Field) -> Numbering:
     unique = sum(map(len, runs)) / max(1, sum(map(len, groups.values())))
     # A few chance repeats of an almost unique field are no evidence.
     dense = steps.count(1) / max(1, len(steps), len(runs) / 4)
-    return Numbering(sequence, number, [run[0] for run in runs], unique, dense)
+    wrapped = [_wrapped_start(run) for run in runs] if all(map(_has_16_bits, runs)) else []
+    starts = [start or run[0] for run, start in zip_longest(runs, wrapped)]
+    return Numbering(sequence, number, starts, unique, dense, any(wrapped))
+
+
+def _has_16_bits(run: list[int]) -> bool:
+    return run[0] >= 0 and run[-1] < COUNTER_SIZE
+
+
+def _wrapped_start(run: list[int]) -> int | None:
+    """The first number of a sequence that has both ends of the range, and lacks a wide middle part."""
+    gap, start = max(((after - before, after) for before, after in pairwise(run)), default=(0, 0))
+    return start if run[0] + COUNTER_SIZE - run[-1] < _NEAR_WRAP < gap else None
 
 
 def _fits(pair: Numbering) -> bool:

@@ -12,11 +12,13 @@ from resequencer.proposing.fields import MOST, Field, fields_of
 from resequencer.proposing.formats import FORMATS, format_of, member_filter
 from resequencer.proposing.listing import listing_of
 from resequencer.proposing.model import Proposal, ProposalError
-from resequencer.proposing.numbering import Numbering, numbering_of
+from resequencer.proposing.numbering import COUNTER_SIZE, Numbering, numbering_of
+from resequencer.proposing.protocols import MESSAGE_LOGS, with_recipe, without_event_logs
 from resequencer.proposing.quoting import literal_glob, sql_name
 from resequencer.proposing.sampling import MAX_FILES, Sample, sample_of
 from resequencer.proposing.start import start_of
 from resequencer.reading.content import StorageError
+from resequencer.reading.model import PROTOCOLS
 
 
 def propose(
@@ -36,6 +38,8 @@ def propose(
         proposal, sample = _sampled(str(path), format)
     except (OSError, StorageError) as error:
         raise ProposalError(f"{path} cannot be read: {error}") from error
+    if proposal.landing["format"] in PROTOCOLS:
+        return with_recipe(proposal, has_flags=(sequence, number, arrived_at) != (None, None, None))
     fields, count = fields_of(sample.records), len(sample.records)
     numbering = numbering_of(fields, count, sequence, number)
     _add_numbering(proposal, numbering, is_whole=not sample.is_cut)
@@ -64,7 +68,8 @@ def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample]:
     in_bucket = re.match(r"s3a?:/(/.*)", place)
     path = Path(in_bucket[1]) if in_bucket else _absolute(Path(place).expanduser())
     listing = bucket_listing(path) if in_bucket else listing_of(path)
-    files = listing.files[:MAX_FILES]
+    logs = without_event_logs(listing.files)
+    files = (logs or listing.files)[:MAX_FILES]
     if format and (format == "delta") != bool(listing.table):
         raise ProposalError(f"{place} is {'a' if listing.table else 'not a'} Delta table. Remove --format.")
     members = member_filter(files[0])
@@ -78,6 +83,9 @@ def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample]:
     if members:
         proposal.landing.setdefault("options", {})["memberGlobFilter"] = members
         say(f"Only the members {members} of archives are read.")
+    if logs:
+        proposal.landing.setdefault("options", {})["pathGlobFilter"] = MESSAGE_LOGS
+        say("QuickFIX's event logs are not read.")
     if listing.has_unread:
         say("Files in subfolders are not read, unless you set the option recursiveFileLookup.")
     sample = sample_of(files, format, path, options)
@@ -106,6 +114,9 @@ def _add_numbering(proposal: Proposal, numbering: Numbering, is_whole: bool) -> 
     say(f"The number is {numbering.number}: within a sequence, {numbering.dense:.0%} of its steps are 1.")
     if numbering.unique < MOST:
         say(f"Check these fields, because {1 - numbering.unique:.0%} of the records would be duplicates.")
+    if numbering.wraps:
+        proposal.ruleset["wrap_at"] = COUNTER_SIZE
+        say(f"The number wraps: 0 follows {COUNTER_SIZE - 1}.")
     start, reason = start_of(numbering.starts, is_whole)
     proposal.ruleset.update(start)
     say(reason)

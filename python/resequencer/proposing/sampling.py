@@ -16,7 +16,8 @@ from resequencer.reading.archives import texts_of
 from resequencer.reading.content import CHUNK_SIZE, UNDECODED, BrokenFileError, File
 from resequencer.reading.csv_records import csv_records, layout_and_lines
 from resequencer.reading.json_records import json_records
-from resequencer.reading.model import Settings
+from resequencer.reading.model import PROTOCOLS, Settings
+from resequencer.reading.records import records_of
 
 MAX_FILES = 200
 MAX_RECORDS = 20_000
@@ -44,6 +45,8 @@ def sample_of(files: Sequence[File], format: str, root: Path, options: Mapping[s
                 _add_parquet(sample, file, count, size, root)
             elif format == "avro":
                 _add_avro(sample, file, count, root)
+            elif format in PROTOCOLS:
+                _add_messages(sample, file, count, Settings(format, options))
             else:
                 _add_texts(sample, file, count, size, Settings(format, options))
         except (BrokenFileError, NotImplementedError, OSError, ValueError, OverflowError) as error:
@@ -52,6 +55,14 @@ def sample_of(files: Sequence[File], format: str, root: Path, options: Mapping[s
         cause = f" ({sample.faults[0]})" if sample.faults else ""
         raise ProposalError(f"{root} has no records that can be read as {format}{cause}.")
     return sample
+
+
+def _add_messages(sample: Sample, file: File, count: int, settings: Settings) -> None:
+    for record in islice(records_of(file, settings), count):
+        if record.fault:
+            sample.faults.append(record.fault)
+        else:
+            sample.records.append({})
 
 
 def _add_texts(sample: Sample, file: File, count: int, size: int, settings: Settings) -> None:

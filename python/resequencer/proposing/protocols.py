@@ -1,0 +1,73 @@
+"""Proposes the settings of the recipes for HL7 and FIX. Their fields need no guessing."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from fnmatch import fnmatch
+from typing import Any
+
+from resequencer.proposing.model import Proposal, ProposalError
+from resequencer.reading.content import File
+
+MESSAGE_LOGS = "*.messages*"
+_COLUMNS = {
+    "hl7": {
+        "message_id": "{{ hl7('MSH-10') }}",
+        "sequence_id": "concat_ws('/', {{ hl7('MSH-3') }}, {{ hl7('MSH-4') }})",
+        "sequence_number": "{{ hl7('MSH-13') }}",
+        "arrived_at": "coalesce(to_timestamp(regexp_substr(_raw_file, '[0-9]{8}T[0-9]{6}Z'),"
+        " \"yyyyMMdd'T'HHmmssX\"), _file_modified_at)",
+        "message_type": "{{ hl7('MSH-9') }}",
+        "properties": "map('created_at', {{ hl7('MSH-7') }})",
+        "body": "value",
+    },
+    "fix": {
+        "message_id": "concat_ws('/', {{ fix(49) }}, {{ fix(34) }}, {{ fix(52) }})",
+        "sequence_id": "concat_ws('>', {{ fix(49) }}, {{ fix(56) }})",
+        "sequence_number": "{{ fix(34) }}",
+        "arrived_at": "coalesce(regexp_substr(value, '^[0-9]{8}-[0-9:.]*[0-9]'), {{ fix(52) }})",
+        "message_type": "{{ fix(35) }}",
+        "properties": "map('to', if({{ fix(35) }} = '4', string(bigint({{ fix(36) }}) - 1), {{ fix(34) }}),"
+        " 'reset', {{ fix(141) }})",
+        "body": "substr(value, instr(value, '8=FIX'))",
+    },
+}
+_AUTO = {"start": "auto", "bake_time": "5m"}
+_RULESETS: dict[str, list[dict[str, Any]]] = {
+    "hl7": [
+        {"name": "numbered", "match": {"properties": [{"sequence_number": "."}]}, **_AUTO},
+        {"name": "by_time", "key": "##created_at##", "key_type": "time", "bake_time": "5m"},
+    ],
+    "fix": [{"name": "fix", "span_to": "##to##", **_AUTO, "restart": {"declared_by": "reset"}}],
+}
+_REASONS = {
+    "hl7": [
+        "The sequence is the sender (MSH-3 and MSH-4).",
+        "Messages are ordered by MSH-13 if they have it. Others are ordered by MSH-7, which shows no gaps.",
+        "The time of arrival is the time in the file's name, or else its modification time.",
+    ],
+    "fix": [
+        "The sequence is the session's direction (49 and 56), and the number is MsgSeqNum (34).",
+        "A gap fill covers its numbers, and a Logon with 141=Y restarts the sequence.",
+        "The time of arrival is the log's time, or else SendingTime (52).",
+    ],
+}
+
+
+def with_recipe(proposal: Proposal, has_flags: bool) -> Proposal:
+    """Return the proposal with the columns and rulesets of its format's recipe."""
+    format = proposal.landing["format"]
+    if has_flags:
+        raise ProposalError(
+            f"The format {format} has no named fields. Remove the flags, and edit dbt_project.yml afterwards."
+        )
+    reasons = [*proposal.reasons, *_REASONS[format], f"docs/recipes/{format}.md explains these settings."]
+    return replace(proposal, columns=_COLUMNS[format], rulesets=_RULESETS[format], reasons=reasons)
+
+
+def without_event_logs(files: Sequence[File]) -> list[File]:
+    """Return the message logs of a QuickFIX folder that also has event logs, or else nothing."""
+    logs = [file for file in files if fnmatch(file.path.name, MESSAGE_LOGS)]
+    others = [file for file in files if not fnmatch(file.path.name, MESSAGE_LOGS)]
+    return logs if others and all(fnmatch(file.path.name, "*.event*") for file in others) else []
