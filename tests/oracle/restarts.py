@@ -42,6 +42,7 @@ class RestartBuffer(EpochBuffer):
         * It then opens an epoch if it declares a restart, ends a period of inactivity, or duplicates a number
           with a different body. The first message of a sequence has no epoch to end.
         * If it is outside the epoch's window, it becomes the next candidate.
+        * A copy of a declaration does neither.
         * A message with an ``invalid_key`` is not part of the sequence. It confirms nothing and ends nothing.
         """
         assert isinstance(landed.arrival, Arrival)
@@ -50,7 +51,11 @@ class RestartBuffer(EpochBuffer):
             self.judge(landed)
             return
         inactive_since_us, self.arrived_us = self.arrived_us, landed.effective_us
-        declares = self.note_declaration(landed.arrival) and inactive_since_us is not None
+        declaration = self.declaration_of(landed.arrival)
+        is_copy = declaration in self.declarations
+        if declaration and not is_copy:
+            self.declarations = [*self.declarations, declaration][-REMEMBERED_DECLARATIONS:]
+        declares = declaration is not None and inactive_since_us is not None
         candidate, self.candidate = self.candidate, None
         if candidate is not None and self.confirms(candidate, landed):
             self.restart(candidate, landed.effective_us)
@@ -64,11 +69,11 @@ class RestartBuffer(EpochBuffer):
         begins = (
             declares or self.ends_inactivity(inactive_since_us, landed) or self.conflicts_with_held(landed)
         )
-        if begins and self.can_restart(landed):
+        if begins and not is_copy and self.can_restart(landed):
             self.restart(landed, landed.effective_us)
             self.judge(landed)
             return
-        if self.is_outside(landed) and self.can_restart(landed):
+        if self.is_outside(landed) and not is_copy and self.can_restart(landed):
             self.candidate = landed
             return
         self.reopen_or_judge(landed)
@@ -122,16 +127,11 @@ class RestartBuffer(EpochBuffer):
         assert isinstance(landed.arrival, Arrival)
         return self.newest.is_successor(candidate.arrival, landed.arrival)
 
-    def note_declaration(self, arrival: Arrival) -> bool:
-        """Whether it declares a restart, and is no copy. A copy has the same number and body, or without a body the same id."""
-        declaration = (arrival.key, arrival.message_id if arrival.body is None else arrival.body)
-        if (
-            not (self.ruleset.restart_declared and arrival.declares_restart)
-            or declaration in self.declarations
-        ):
-            return False
-        self.declarations = [*self.declarations, declaration][-REMEMBERED_DECLARATIONS:]
-        return True
+    def declaration_of(self, arrival: Arrival) -> tuple[int | None, str] | None:
+        """The restart that it declares. A copy has the same number and body, or without a body the same id."""
+        if not (self.ruleset.restart_declared and arrival.declares_restart):
+            return None
+        return arrival.key, arrival.message_id if arrival.body is None else arrival.body
 
     def ends_inactivity(self, since_us: int | None, landed: Landed) -> bool:
         silence_us = self.ruleset.restart_silence_us

@@ -83,12 +83,13 @@ def test_inactivity_and_a_conflicting_duplicate_restart_at_once() -> None:
 
 def test_a_declared_restart_needs_no_confirmation_and_its_copy_opens_no_epoch() -> None:
     sent = [(1, "boot a"), (2, "x"), (4, "y"), (1, "boot b"), (1, "boot b"), (2, "z"), (1, "boot a")]
+    times = [0, 1, 2, 3, 4, 5, 8]
     arrivals = (
         Arrival(str(at), number, at, body, declares_restart="boot" in body)
-        for at, (number, body) in enumerate(sent)
+        for at, (number, body) in zip(times, sent, strict=True)
     )
-    assert summary(simulate(Ruleset(restart_declared=True), [Run(9, tuple(arrivals))])) == [
-        "1 released @0", "1 released @1", "1 released @3", "2 released @3", "2 duplicate @4", "2 released @5", "2 duplicate @6",
+    assert summary(simulate(Ruleset(restart_declared=True, restart_silence_us=2), [Run(9, tuple(arrivals))])) == [
+        "1 released @0", "1 released @1", "1 released @3", "2 released @3", "2 duplicate @4", "2 released @5", "2 duplicate @8",
     ]  # fmt: skip
 
 
