@@ -73,7 +73,7 @@ def test_a_message_that_a_crash_has_cut_fails_alone():
 def test_each_hl7_message_has_its_own_encoding():
     sent = [
         (hl7("PRÜFER", "8859/1"), "latin-1"), (hl7("PRÜFER", "UNICODE UTF-8"), "utf-8"), (hl7("Тест", "8859/5"), "iso8859-5"),
-        (hl7("試験", "~ISO IR87"), "iso2022_jp"), (hl7("PRÜFER", "8859/1"), "utf-8"), (hl7("PRÜFER"), "utf-8"),
+        (hl7("試験", "~ISO IR87"), "iso2022_jp"), (hl7("PRÜFER", "8859/1"), "utf-8"), (hl7("PRÜFER"), "utf-8"), (hl7("5 €", "8859/1"), "cp1252"),
     ]  # fmt: skip
     wrong = frame(hl7("Ü", "UNICODE UTF-8"), "latin-1") + frame(hl7("€"), "cp1252")
     content = wrong + b"".join(frame(*one) for one in sent)
@@ -91,6 +91,24 @@ def test_an_hl7_batch_loses_only_its_envelope(line_end, encoding):
     lines = ["note", "FHS|^~\\&", "BHS|^~\\&", messages[0], "", messages[1], "BTS|2", "FTS|1"]
     assert texts(line_end.join(lines).encode(encoding), HL7) == ["the text is no HL7 message", *messages]
     assert texts(line_end.join(lines[1:6]).encode(encoding), HL7) == messages[:1]
+
+
+def test_a_line_of_a_note_does_not_end_an_hl7_message():
+    note = hl7("a\nMSH-2: lost\nFHS: 140 bpm\nFTS: negative")
+    assert texts(frame(note), HL7) == [note]
+
+
+def test_joined_hl7_files_give_their_messages():
+    assert texts(hl7("A") + hl7("B"), HL7) == [hl7("A"), hl7("B")]
+
+
+@pytest.mark.parametrize("header", ["FHS", "BHS"])
+def test_the_last_message_of_a_batch_waits_for_the_trailer(header):
+    batch = f"{header}|^~\\&\r{hl7('A')}\r"
+    plan, records = taken(batch, HL7)
+    assert (records, plan.state.waits) == ([], True)
+    assert texts(f"{batch}OBX|1\rBTS|1\r", HL7, before=plan.state) == [hl7("A") + "\rOBX|1"]
+    assert texts(batch, HL7, before=plan.state, may_wait=False) == [hl7("A")]
 
 
 def test_a_fix_message_keeps_a_line_feed_an_umlaut_and_a_message_inside_it():

@@ -74,14 +74,15 @@
     end as number
 {%- endset %}
 
-{#- Phase measure. A message opens no epoch if it is above the last number that it announces, or if it announces two. -#}
+{#- Phase measure. A message opens no epoch if it is above the last number that it announces, or if it announces two.
+    Neither does the copy of a declaration. -#}
 {%- set span_end %}state.subject.number + state.subject.width{% endset %}
 {%- set last_by_total %}try_add(state.begins_at, state.subject.total - 1){% endset %}
 {%- set is_too_far = is_too_far_ahead('state.subject.number', compared_with, 'rules.max_gap') %}
 {%- set wrap_size %}(rules.wrap_at - rules.wrap_to){% endset %}
 {%- set restart_kind %}case when state.threshold >= state.last_position then 'behind' else 'restart' end{% endset %}
 {%- set may_restart -%}
-    state.subject.judged_as is null and rules.restarts
+    state.subject.judged_as is null and rules.restarts and not coalesce(array_contains(state.declarations, state.subject.of_message), false)
     and (rules.start_position is null or coalesce(if(
         state.subject.is_last,
         try_add(state.subject.position, state.subject.total - 1) = state.subject.position + state.subject.width,
@@ -110,10 +111,7 @@
             {{ may_restart }}
             and (
                 coalesce(state.subject.stands_at.us >= state.arrived_us + rules.silence_us, false)
-                or (
-                    state.has_begun and state.subject.of_message is not null
-                    and not array_contains(state.declarations, state.subject.of_message)
-                )
+                or (state.has_begun and state.subject.of_message is not null)
                 or (rules.begins_by_repeat and exists(
                     state.held,
                     waiting -> waiting.position = state.subject.number and waiting.body_hash <> state.subject.body_hash

@@ -12,12 +12,12 @@ from resequencer.proposing.model import ProposalError
 from resequencer.reading.archives import texts_of
 from resequencer.reading.content import BrokenFileError, File
 from resequencer.reading.fix_records import START
+from resequencer.reading.hl7_records import HEADER
 from resequencer.reading.model import PROTOCOLS, Settings
 
 FORMATS = ("json", "csv", "parquet", "avro", "delta", *PROTOCOLS)
 _SIDE_FILE = re.compile(r"(?i)(?:readme|licen[cs]e|manifest|metadata)\b|.*\.(?:md|pdf|md5|sha256)$")
 _MAGIC = {b"PAR1": "parquet", b"Obj\x01": "avro"}
-_HL7_START = re.compile(r"[\s\x0b]*(?:MSH|FHS|BHS)[^\w\s]{4}")
 _JSON_START = re.compile(r'\s*(?:null\s*)*(?:\{\s*["}]|\[\s*(?:[{\]]|null))')
 
 
@@ -58,7 +58,7 @@ def _format(file: File, options: Mapping[str, str]) -> str | None:
     member, text = next(starts, ("", ""))
     if not text.strip():
         return None
-    if _HL7_START.match(text):
+    if HEADER.match(text.lstrip()):
         return "hl7"
     if not _JSON_START.match(text) and START.search(text):
         return "fix"

@@ -36,7 +36,7 @@ _COLUMNS = {
 _AUTO = {"start": "auto", "bake_time": "5m"}
 _RULESETS: dict[str, list[dict[str, Any]]] = {
     "hl7": [
-        {"name": "numbered", "match": {"properties": [{"sequence_number": "."}]}, **_AUTO},
+        {"name": "numbered", "match": {"properties": [{"sequence_number": "^[1-9]"}]}, **_AUTO},
         {"name": "by_time", "key": "##created_at##", "key_type": "time", "bake_time": "5m"},
     ],
     "fix": [{"name": "fix", "span_to": "##to##", **_AUTO, "restart": {"declared_by": "reset"}}],
@@ -62,7 +62,12 @@ def with_recipe(proposal: Proposal, has_flags: bool) -> Proposal:
         raise ProposalError(
             f"The format {format} has no named fields. Remove the flags, and edit dbt_project.yml afterwards."
         )
-    reasons = [*proposal.reasons, *_REASONS[format], f"docs/recipes/{format}.md explains these settings."]
+    reasons = [
+        *proposal.reasons,
+        *_REASONS[format],
+        "The first messages wait for the bake time, so recent ones are released by a later run.",
+        f"docs/recipes/{format}.md explains these settings.",
+    ]
     return replace(proposal, columns=_COLUMNS[format], rulesets=_RULESETS[format], reasons=reasons)
 
 

@@ -14,7 +14,8 @@ from resequencer.reading.model import Record, Settings, too_long
 
 FRAME_START, FRAME_END = "\x0b", "\x1c"
 _BREAK = re.compile(r"(\r\n?|[\n\x0b\x1c])")
-_BOUNDARY = re.compile(r"\ufeff?(?:(MSH|FHS|BHS)[^\w\s]|(BTS|FTS)(?:[^\w\s]|$))")
+HEADER = re.compile(r"\ufeff?(MSH|FHS|BHS)([^\w\s])[^\w\s]{3}")
+_GLUED_HEADER = re.compile(r"(?<=[^\ufeff])(?=MSH\|\^~\\&#?\|)")
 _FIRST_SEGMENT = re.compile(r"[^\r\n]*")
 # HL7's table 0211. Other names are looked up as they are.
 _CHARACTER_SETS = {
@@ -45,18 +46,20 @@ class _Message:
 def hl7_records(chunks: Iterable[str], settings: Settings) -> Iterator[Record]:
     """Yield each message without its frame and batch segments. Any other text is a failure."""
     message: _Message | None = None
-    line, before, in_frame, in_batch = 1, "", False, False
-    for _, text, end in lines_of(chunks, settings.max_record_size, _BREAK):
-        boundary = _BOUNDARY.match(text)
+    line, before, separator, in_frame, in_batch = 1, "", "|", False, False
+    for text, end in _segments(chunks, settings.max_record_size):
+        header = HEADER.match(text)
+        is_trailer = text[:3] in ("BTS", "FTS") and text[3:4] in ("", separator)
         # Within a message, a vertical tab is text unless a header follows it.
-        starts_frame = before == FRAME_START and bool(boundary or not message)
-        if message and boundary:
-            yield _record(message, settings, is_cut=message.is_framed and starts_frame)
+        starts_frame = before == FRAME_START and bool(header or not message)
+        if message and (header or is_trailer):
+            yield _record(message, settings, is_cut=message.is_framed and (starts_frame or not before))
             message = None
         in_frame = in_frame or starts_frame
+        separator = header[2] if header else separator
 
-        if boundary and boundary[1] != "MSH":
-            in_batch = boundary[1] == "BHS"
+        if is_trailer or (header and header[1] != "MSH"):
+            in_batch = not is_trailer
         elif message or text.strip():
             message = message or _Message(line, in_frame)
             message.add(text + end.replace(FRAME_END, ""), settings.max_record_size)
@@ -66,16 +69,24 @@ def hl7_records(chunks: Iterable[str], settings: Settings) -> Iterator[Record]:
             message, in_frame, in_batch = None, False, False
         line, before = line + end.startswith(("\r", "\n")), end
     if message:
-        # Many writers leave out a batch's trailer, but then end the last segment.
-        is_cut = in_frame or (in_batch and not before)
-        yield _record(message, settings, is_cut)._replace(is_open=True)
+        # Some writers leave out a batch's trailer, but then end the last segment.
+        last = _record(message, settings, is_cut=in_frame or (in_batch and not before))
+        yield last._replace(is_open=True, expects_end=in_batch)
+
+
+def _segments(chunks: Iterable[str], limit: int) -> Iterator[tuple[str, str]]:
+    """Yield each segment with its end. It has none if files were joined that lack their last one."""
+    for _, text, end in lines_of(chunks, limit, _BREAK):
+        *glued, last = _GLUED_HEADER.split(text) if "MSH|" in text[1:] else [text]
+        yield from ((one, "") for one in glued)
+        yield last, end
 
 
 def _record(message: _Message, settings: Settings, is_cut: bool) -> Record:
     text = "".join(message.pieces).strip("\r\n\x0b\ufeff")
     if message.size > settings.max_record_size:
         return too_long(text, message.line, settings)
-    if not _BOUNDARY.match(text):
+    if not HEADER.match(text):
         fault = "the text is no HL7 message, because it does not begin with MSH"
     elif is_cut:
         fault = "the message is unfinished, because its frame or batch has no end"
@@ -99,7 +110,9 @@ def _decoded(text: str, settings: Settings) -> str | None:
     declared = _character_set(text)
     if declared is None:
         return decoded_again(text, "utf-8", settings.option("encoding", "charset"))
-    return decoded_again(text, "utf-8" if declared in _WESTERN else None, declared)
+    # Windows writes curly quotes where ISO 8859-1 has control characters.
+    superset = "cp1252" if declared == "iso8859-1" else None
+    return decoded_again(text, "utf-8" if declared in _WESTERN else None, superset, declared)
 
 
 def _character_set(text: str) -> str | None:

@@ -71,6 +71,8 @@ class Record(NamedTuple):
     """No line end follows it, so the writer may not have finished it."""
     member: str = ""
     """Its file within an archive."""
+    expects_end: bool = False
+    """It is open and looks whole, but its file has announced an end that has not come yet."""
 
 
 def too_long(text: str, line: int, settings: Settings) -> Record:

@@ -167,6 +167,7 @@ class _Tally:
     finished: int = 0
     open_records: list[int] = field(default_factory=list)
     is_open_faulty: bool = False
+    expects_end: bool = False
     faults: int = 0
     unclosed: int = 0
     """The faults from a quoted cell that is open at the end of the file."""
@@ -197,6 +198,7 @@ def _tally(file: File, settings: Settings, escape: str | None, before: State | N
         if record.is_open or tally.open_records:
             tally.open_records.append(_checksum(record))
             tally.is_open_faulty = tally.is_open_faulty or record.fault is not None
+            tally.expects_end = record.expects_end
         else:
             tally.finished += 1
     return tally
@@ -229,7 +231,8 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
             # Many writers leave out the last line end. One that has appended to a finished line, or has
             # continued an open one, does not.
             has_appended = before is not None and (not before.open_records or is_continued)
-            waits = tally.is_open_faulty or has_appended or _is_being_written(file, settle=True)
+            is_unfinished = tally.is_open_faulty or tally.expects_end
+            waits = is_unfinished or has_appended or _is_being_written(file, settle=True)
         else:
             # A faulty line now becomes a failure. A truncated one that looks valid must not be released.
             waits = ends_its_lines and not tally.is_open_faulty and settings.format != "json"

@@ -43,12 +43,19 @@ def test_fix_skips_no_gap(seen):
     assert seen.reasons("pending") == {"at-2": "waiting_for_predecessor"}
 
 
+def restarted(page):
+    return messages((4711, 1), (1, 9 * HOUR), (2, 10 * HOUR), sequence=page, ruleset=page)
+
+
+RESTARTING = ("cloudevents", "protobuf", "edi-edifact")
+
+
 @Scenario(
-    ruleset("fix", "restart: {declared_by: reset, silence: 4h}"),
-    [fix_message(1, 1), fix_message(2, 2), fix_message(1, 5 * HOUR), fix_message(1, 6 * HOUR, reset="Y")],
+    {page: ruleset(page, "restart: {backward: 10}")["r"] for page in RESTARTING},
+    [one for page in RESTARTING for one in restarted(page)],
 )
-def test_fix_restarts_each_day(seen):
-    assert by_epoch(seen) == [(1, 1), (1, 2), (2, 1), (3, 1)]
+def test_a_sender_restarts(seen):
+    assert seen.rows("released", "epoch, sequence_number") == sorted(3 * [(1, 4711), (2, 1), (2, 2)])
 
 
 @Scenario(ruleset("cloudevents", "start: auto"), messages((501, 1), (500, 2)))

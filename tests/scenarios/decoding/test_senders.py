@@ -1,11 +1,13 @@
 """The recipes for HL7, FIX and RTP on the output of real senders, with only the path changed."""
 
+import os
 import random
 import re
 import shlex
 import struct
 import subprocess
 from collections import defaultdict
+from datetime import datetime
 
 import pytest
 import yaml
@@ -136,3 +138,31 @@ def test_hapi_s_control_ids_order_its_messages_too(project):
     project.variables["rulesets"][1] |= yaml.safe_load(f"{{{remedy}}}")
     found = [row.message_id for row in released(project, "hl7")["STOCK/CLINIC"]]
     assert found == [control_id for control_id, _ in truth_of("hl7")["STOCK"]]
+
+
+@LONG
+def test_an_hl7_file_that_is_appended_to_arrives_with_its_modification_time(project):
+    assert "remove `arrived_at`" in read("docs/recipes/hl7.md")
+    with_recipe(project, "hl7")
+    del project.variables["columns"]["arrived_at"]
+    path = project.landing / "feed-20260105T080000Z.hl7"
+    for second, written, clock in ((2, "08:29:59", "08:30"), (1, "08:30:01", "08:40")):
+        with path.open("ab") as file:
+            file.write(f"\x0bMSH|^~\\&|A|B|||2026010508290{second}||ADT|{second}|P|2.5\r\x1c\r".encode())
+        os.utime(path, (0, datetime.fromisoformat(f"2026-01-05T{written}Z").timestamp()))
+        project.run_for("released", as_of=f"2026-01-05T{clock}:00Z")
+    assert project.query("select message_id from {s}.resequencer__released order by release_position") == [("1",), ("2",)]  # fmt: skip
+
+
+@LONG
+def test_a_fix_session_that_restarts_each_day(project):
+    (remedy,) = re.findall(r"give `'reset'` the value `(.*)`", read("docs/recipes/fix.md"))
+    with_recipe(project, "fix")
+    columns = project.variables["columns"]
+    columns["properties"] = columns["properties"].replace("{{ fix(141) }}", remedy)
+    sent = [(5, 9, "A", 1), (5, 10, 8, 2), (5, 18, "A", 4), (5, 18, 8, 3), (6, 9, "A", 1), (6, 10, 8, 2)]
+    line = "8=FIX.4.4|9=1|35={2}|34={3}|49=A|56=B|52=2026010{0}-{1:02}:00:00|10=000|".replace("|", "\x01")
+    project.land("a.log", [line.format(*one) for one in sent])
+    project.run_for("released", as_of=AFTER_ALL)
+    rows = project.query("select epoch, sequence_number from {s}.resequencer__released order by 1, release_position")  # fmt: skip
+    assert rows == [(1, 1), (1, 2), (1, 3), (1, 4), (2, 1), (2, 2)]

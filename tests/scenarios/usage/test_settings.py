@@ -88,6 +88,10 @@ WRONG: list[tuple[dict[str, Any], list[str]]] = [
 # Refused without Spark.
 WRONG_AS_WRITTEN = [
     (
+        {"landing": {"format": "hl7", "path": "in", "options": {"wholetext": True}}},
+        ["finds each message itself"],
+    ),
+    (
         {
             "landing": {
                 "format": "kafka",
@@ -346,6 +350,7 @@ WRONG_RULESETS: list[tuple[list[dict[str, Any]], list[str]]] = [
     ([{"name": "a", "type": "claim", "id": "##x##", "unique_ids": "5s"}], ["a.unique_ids", "type: claim"]),
     ([{"name": "a", "reopen_after": "5s"}], ["a.reopen_after", "without reopen"]),
     ([{"name": "a", "span_to": "##x##", "previous": "##y##"}], ["a.previous", "together with span_to"]),
+    ([{"name": "a", "restart": {"declared_by": "##boot##"}}], ["a.restart.declared_by", "name a property"]),
     ([{"name": "a", "span_to": "x"}], ["a.span_to", "the same for every message"]),
     ([{"name": "a", "key_type": "long", "bake_time": "5s", "span_to": "##x##"}], ["a.span_to", "key_type long"]),
     ([{"name": "a", "session_timeout": "5s", "previous": "##x##"}], ["a.previous", "session_timeout"]),
