@@ -28,6 +28,6 @@ def first_table(text: str) -> list[list[str]]:
 
 
 def settings_examples(page: str) -> list[str]:
-    """A page's YAML blocks, except those for packages and data tests, and its inline values of --vars."""
-    found = [text for text in blocks(read(page), "yaml") if not re.search("^packages:|data_tests:", text)]
+    """A page's YAML blocks, except those for packages, models and data tests, and its inline values of --vars."""
+    found = [text for text in blocks(read(page), "yaml") if not re.search("^packages:|^models:|data_tests:", text)]
     return [*found, *re.findall(r"--vars '(\{.*?\})'", read(page))]
