@@ -29,5 +29,7 @@ def first_table(text: str) -> list[list[str]]:
 
 def settings_examples(page: str) -> list[str]:
     """A page's YAML blocks, except those for packages, models and data tests, and its inline values of --vars."""
-    found = [text for text in blocks(read(page), "yaml") if not re.search("^packages:|^models:|data_tests:", text)]
+    found = [
+        text for text in blocks(read(page), "yaml") if not re.search("^packages:|^models:|data_tests:", text)
+    ]
     return [*found, *re.findall(r"--vars '(\{.*?\})'", read(page))]

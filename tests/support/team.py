@@ -81,6 +81,13 @@ class Team(UserProject):
     def build_production(self):
         return self.follow("docs/teams.md", 0)[0]
 
+    def selected(self, selector, *flags):
+        """The names of the models that CI selects."""
+        state = ("--target", "ci", "--state", str(self.root / "production"), *flags)
+        return set(
+            self.dbt("ls", *state, "--select", selector, "--resource-type", "model", "--output", "name")
+        )
+
     def compare(self):
         """The report of the manual's three commands."""
         self.follow("docs/comparing-verdicts.md", 1)

@@ -81,13 +81,13 @@ class UserProject:
 
     def dbt(self, *arguments):
         result = self._invoke(arguments)
-        assert result.success, _messages(result)
-        return result.result.results
+        assert result.success, _messages(result) + self._operation_error
+        return getattr(result.result, "results", result.result)
 
     def refusal(self, *arguments):
         result = self._invoke(arguments)
         assert not result.success
-        return _messages(result)
+        return _messages(result) + self._operation_error
 
     def errors(self, *arguments):
         """The error of each node that fails. The other nodes are built."""
@@ -104,7 +104,7 @@ class UserProject:
         folders = ["--project-dir", str(self.root), "--profiles-dir", str(self.root)]
         quiet = ["--log-level", "none", "--log-level-file", "none"]
         quiet += ["--no-write-json"] * ("--write-json" not in arguments)
-        self.log = []
+        self.log, self._operation_error = [], ""
         # dbt unregisters the bundled adapter, which later tests look up.
         with patch.dict(FACTORY.adapters):
             return dbtRunner(callbacks=[self._note]).invoke([*quiet, *arguments, *folders])
@@ -112,9 +112,13 @@ class UserProject:
     def _note(self, event):
         if event.info.name in ("JinjaLogWarning", "JinjaLogInfo", "PrintEvent"):
             self.log.append(event.info.msg)
+        elif event.info.name == "RunningOperationCaughtError":
+            self._operation_error = event.info.msg
 
 
 def _messages(result):
     nodes = getattr(result.result, "results", [])
-    failed = [f"{one.node.name}: {one.message}" for one in nodes if one.status in ("error", "fail")]
+    failed = [
+        f"{one.node.name}: {one.message}" for one in nodes if one.message and one.status in ("error", "fail")
+    ]
     return "\n".join([str(result.exception or ""), *failed])

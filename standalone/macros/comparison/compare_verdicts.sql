@@ -39,11 +39,14 @@
     group by {{ kind }}
 {%- endmacro %}
 
-{% macro verdict_outcome(verdict, reason, settled_at, position, is_unsure='false') -%}
-    {#- `is_unsure` marks an outcome that may have come after the other side ended. It then agrees with any pending one. -#}
+{% macro verdict_outcome(verdict, reason, settled_at, position, is_unsure='false', maybe_settled_at='timestamp(null)') -%}
+    {#-
+        A ledger that has gone on no longer tells why a message was pending. That outcome `is_unsure`, and agrees with any pending one.
+        It also agrees with one that was settled at `maybe_settled_at`.
+    -#}
     struct(
         {{ verdict }} as verdict, {{ reason }} as reason, {{ settled_at }} as settled_at, {{ position }} as position,
-        {{ is_unsure }} as is_unsure
+        {{ is_unsure }} as is_unsure, {{ maybe_settled_at }} as maybe_settled_at
     )
 {%- endmacro %}
 
@@ -102,7 +105,8 @@
         new.position as new_position,
         not (
             (old.verdict, old.reason, old.settled_at, old.position) <=> (new.verdict, new.reason, new.settled_at, new.position)
-            or coalesce(old.is_unsure and new.verdict = 'pending' or new.is_unsure and old.verdict = 'pending', false)
+            or coalesce(old.is_unsure and (new.verdict = 'pending' or new.settled_at = old.maybe_settled_at), false)
+            or coalesce(new.is_unsure and (old.verdict = 'pending' or old.settled_at = new.maybe_settled_at), false)
         ) as is_changed
     from ({{ pairs }})
 {%- endmacro %}

@@ -25,8 +25,7 @@
         -- One row per message of each ledger. A row of a table may be found after the horizon, although its cursor lies before it.
         select /*+ broadcast(_horizon) */
             *,
-            coalesce(intake > arrivals_to or is_in_place and ingest between fork + 1 and newest_batch, false) as is_read_later,
-            disposition = 'pending' or coalesce(settled_at > clock, false) as is_open
+            coalesce(intake > arrivals_to or is_in_place and ingest between fork + 1 and newest_batch, false) as is_read_later
         from _stored
         inner join _horizon using (is_old)
         where disposition <> 'pending' or batch_group = newest_batch
@@ -39,6 +38,20 @@
         select distinct is_old, sequence_id, true as is_touched
         from _messages
         where is_read_later and effective_arrived_at <= clock
+
+    ),
+
+    _at_horizon as (
+
+        select
+            *,
+            disposition = 'pending' or coalesce(settled_at > clock, false) or is_tied as is_open
+        from (
+            select *, coalesce(settled_at = clock and (is_touched or has_later_inputs), false) as is_tied
+            from _messages
+            left join _touched using (is_old, sequence_id)
+            where not is_read_later
+        )
 
     )
 
@@ -55,12 +68,12 @@
             "if(is_open and (has_gone_on or disposition <> 'pending'), null, reason)",
             'if(is_open, null, settled_at)',
             "if(is_open or disposition <> 'released', null, release_position)",
-            'if(is_open, has_gone_on, coalesce(settled_at = clock and (is_touched or has_later_inputs), false))'
+            is_unsure='is_open and (has_gone_on or is_tied)',
+            maybe_settled_at='if(is_tied, clock, null)'
         ) }} as outcome,
         struct(sequence_id, coalesce(string(sequence_number), sort_key) as number, message_id) as label
-    from _messages
-    left join _touched using (is_old, sequence_id)
-    where not is_read_later and not (is_open and is_stand_in is true)
+    from _at_horizon
+    where not (is_open and is_stand_in is true)
     {%- endset -%}
     {{ resequencer.pairs_by_identity(rows, 'to_json(label)') }}
 {%- endmacro %}

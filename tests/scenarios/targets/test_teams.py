@@ -80,8 +80,7 @@ def test_a_team_builds_edits_compares_and_merges(team, tmp_path):
     team.save()
     said = team.refusal("run", "--target", "ci", "--select", "+resequencer__ledger")
     assert f"belongs to the schema {team.schema}," in said
-    team.dbt("ls", "--target", "ci", "--state", str(team.root / "production"), "--select", "state:modified")
-    assert {line.rpartition(".")[2] for line in team.log} == {"stg_events", "stg_resequencer__records"}
+    assert team.selected("state:modified") == {"stg_events", "stg_resequencer__records"}
 
     team.follow("docs/teams.md", 1)
     wanted = {key: (old[key], new[key]) for key in old if old[key] != new[key]}
@@ -130,8 +129,7 @@ def test_three_commands_compare_a_setting_a_macro_and_a_model(team, tmp_path):
     (team.root / "macros/rule.sql").write_text(
         "{% macro spark__message_deadline(since_us, bake_us) %} {{ since_us }} + 3 * {{ bake_us }} {% endmacro %}"
     )
-    team.dbt("ls", "--target", "ci", "--state", str(team.root / "production"), "--select", "state:modified+,orders")  # fmt: skip
-    assert team.log == ["shop.orders"]
+    assert "orders" in team.selected("state:modified+", "--no-partial-parse")
     assert "| bypass: late | released | 1 |" in team.compare()
     shutil.rmtree(team.root / "macros")
 
