@@ -66,10 +66,7 @@
 {% macro key_of_open_row(previous_run) -%}
     {#- SQL over judged_rows. A key is the run in which the row landed, a hash of its sequence, and a counter. A pending row keeps it. -#}
     {%- set new_key -%}
-        concat_ws(
-            '-', '{{ previous_run.run + 1 }}', hex(xxhash64(sequence_hash, to_json(sequence_key))),
-            string(row_number() over (partition by sequence_hash, sequence_key order by number, arrival))
-        )
+        concat_ws('-', '{{ previous_run.run + 1 }}', hex(xxhash64(sequence_hash, to_json(sequence_key))), string(row_count))
     {%- endset -%}
     {%- if previous_run.exists -%}
         case

@@ -120,6 +120,7 @@
             *,
             max(waits_until_us) over up_to as ready_us,
             count(waits_until_us) over up_to as accepted_count,
+            count(*) over up_to as row_count,
             first(waits_until_us, true) over up_to as first_ready_us,
             max(is_accepted and arrival >= ending.arrival) over up_to as was_held_at_ending
         from _waiting
