@@ -1,5 +1,6 @@
 """A team's project on stock dbt-spark, with the whole package, and the targets `prod` and `ci`."""
 
+import re
 import shlex
 import shutil
 from pathlib import Path
@@ -66,7 +67,7 @@ class Team(UserProject):
         """Runs a script of the manual, with dbt in this process. Returns the results of dbt's commands."""
         results = []
         for line in blocks(read(page), "sh")[number].splitlines():
-            words = shlex.split(line.partition(" > ")[0].replace("shop.", f"{self.schema}."))
+            words = shlex.split(re.sub("shop(?=[._])", self.schema, line.partition(" > ")[0]))
             words = [str(self.root / one) if one.startswith("production") else one for one in words]
             if words[0] == "dbt":
                 results.append(self.dbt(*words[1:], "--write-json"))

@@ -139,6 +139,7 @@ def test_three_commands_compare_a_setting_a_macro_and_a_model(team, tmp_path):
     arguments = f"{{old: {team.schema}.resequencer__ledger, fail_on_difference: true}}"
     said = team.refusal("run-operation", "resequencer.print_verdict_changes", "--target", "ci", "--args", arguments)  # fmt: skip
     assert "1 of 5 verdicts differ" in said
+    team.follow("docs/teams.md", 2)
     team.dbt(*shlex.split(blocks(read("docs/comparing-verdicts.md"), "sh")[1].replace("production", str(team.root / "production")).splitlines()[0])[1:])  # fmt: skip
     said = team.refusal("run-operation", "resequencer.print_verdict_changes", "--target", "ci", "--args", arguments)  # fmt: skip
     assert "a clone that was not rebuilt" in said
