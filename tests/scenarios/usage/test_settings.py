@@ -285,7 +285,7 @@ WRONG_RULESETS: list[tuple[list[dict[str, Any]], list[str]]] = [
     ([{"name": "a", "restart": {"repeat": True}, "within": "5s"}], ["restart: {backward: 100, within: 5s}"]),
     ([{"name": "a", "restart": {}}], ["a.restart", "is not a mapping"]),
     ([{"name": "a", "restart": {"backwards": 3}}], ["a.restart", "backward"]),
-    ([{"name": "a", "restart": {"within": "5s"}}], ["a.restart", "backward, forward, silence or repeat"]),
+    ([{"name": "a", "restart": {"within": "5s"}}], ["a.restart", "backward, forward, silence, repeat or declared_by"]),
     ([{"name": "a", "restart": {"silence": "5s", "within": "5s"}}], ["a.restart.within", "do not wait for confirmation"]),
     ([{"name": "a", "restart": {"silence": "0s"}}], ["a.restart.silence", "no effect"]),
     (
