@@ -7,7 +7,6 @@ from itertools import permutations
 
 import pytest
 from tests.support.change_events import CAPTURED, assert_same_table, captured, debezium, event
-from tests.support.outside import needs_outside_data
 from tests.support.user_project import call, merged_by
 
 NOTES = {"id": "int", "value": "text", "payload": "json"}
@@ -60,7 +59,6 @@ def reader(user, columns, table="notes", deleted_when=None, **more):
     return read
 
 
-@needs_outside_data
 def test_incremental_models_equal_the_captured_database(user):
     events = [json.loads(line)["value"] for line in captured("events")]
     random.Random(1).shuffle(events)

@@ -9,10 +9,10 @@ from decimal import Decimal
 import pytest
 from tests.support.change_events import debezium
 from tests.support.manual import blocks, read
-from tests.support.outside import SHARED, needs_outside_data
+from tests.support.senders import CAPTURES
 from tests.support.user_project import call
 
-FOLDER = SHARED / "data/debezium_deployments"
+FOLDER = CAPTURES / "debezium_deployments"
 # A column that is not listed is text.
 POSTGRES = dict.fromkeys(["id", "order_id", "line", "a", "b"], "int") | {
     "balance": "numeric(12,2)", "rate": "numeric", "points": "numeric(10,0)", "born": "date", "seen": "timestamp",
@@ -125,7 +125,6 @@ def differences(capture, table, rows):
     assert sum(bool(row["unknown_columns"]) for row in found.values()) <= len(found) // 10
 
 
-@needs_outside_data
 @pytest.mark.parametrize(
     "tables", [ONE_OF_EACH_FORM, pytest.param(OTHERS, marks=pytest.mark.long(part="databases"))]
 )

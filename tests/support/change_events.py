@@ -5,9 +5,9 @@ import json
 from datetime import date, datetime
 from decimal import Decimal
 
-from tests.support.outside import SHARED
+from tests.support.senders import CAPTURES
 
-# The key and the columns of each table in the outside capture.
+# The key and the columns of each table in the capture.
 CAPTURED = {
     "customers": (["id"], {
         "id": "int", "name": "text", "email": "text", "balance": "numeric(12,2)", "born": "date", "updated_at": "timestamptz",
@@ -26,7 +26,7 @@ PARSERS = {
 
 
 def captured(name):
-    return gzip.decompress((SHARED / f"data/debezium/{name}.jsonl.gz").read_bytes()).splitlines()
+    return gzip.decompress((CAPTURES / f"debezium/{name}.jsonl.gz").read_bytes()).splitlines()
 
 
 def debezium(relation, table, key, columns, **more):

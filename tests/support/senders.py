@@ -4,7 +4,8 @@ import gzip
 import json
 from pathlib import Path
 
-SENDERS = Path(__file__).resolve().parents[1] / "captures" / "senders"
+CAPTURES = Path(__file__).resolve().parents[1] / "captures"
+SENDERS = CAPTURES / "senders"
 
 
 def captured_files(kind):
