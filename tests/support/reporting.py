@@ -1,4 +1,4 @@
-"""Makes pytest report the number of dbt runs, and treat a skip as a failure in CI."""
+"""Makes pytest report the number of dbt runs and the tests that lack public data, and treat a skip as a failure in CI."""
 
 import os
 from collections import Counter
@@ -42,6 +42,13 @@ def pytest_runtest_logreport(report):
 
 
 def pytest_terminal_summary(terminalreporter):
+    skipped = [
+        one for one in terminalreporter.stats.get("skipped", []) if NO_OUTSIDE_DATA in str(one.longrepr)
+    ]
+    if skipped:
+        terminalreporter.section("skipped for lack of public data")
+        for one in skipped:
+            terminalreporter.line(one.nodeid)
     if _runs_by_file.total():
         terminalreporter.section(f"{_runs_by_file.total()} dbt runs")
         for file, count in (+_runs_by_file).most_common():

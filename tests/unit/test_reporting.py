@@ -51,3 +51,4 @@ def test_a_skipped_file_fails_in_ci(tmp_path):
 def test_missing_outside_data_is_a_skip_even_in_ci(tmp_path):
     done = run_pytest(tmp_path, TESTS.replace("no browser", NO_OUTSIDE_DATA), "true")
     assert (done.returncode, "1 skipped" in done.stdout) == (0, True)
+    assert "test_two.py::test_skips" in done.stdout.partition("lack of public data")[2]
