@@ -86,7 +86,6 @@ def test_sixty_columns_fit_into_a_view(user):
 @pytest.mark.parametrize("form", [0, 1], ids=["envelopes", "flattened"])
 def test_the_manual_s_first_example(user, tmp_path, form):
     page = read("docs/debezium.md")
-    assert blocks(read("README.md"), "sql")[1] == blocks(page, "sql")[1]
     folder = tmp_path / "event_files"
     folder.mkdir()
     (folder / "1.jsonl").write_text(blocks(page, "json")[form])

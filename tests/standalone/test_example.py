@@ -14,7 +14,8 @@ def assert_prints_the_manual_s_tables(output):
 
     states = read("docs/state-tables.md")
     for model, page in {
-        "ordered_events": read("README.md").split("rows of order 7")[1],
+        "ordered_scans": read("README.md").split("after two loads")[1],
+        "ordered_events": read("docs/resequence.md").split("rows of order 7")[1],
         "customers": states.split("```sql")[1],
         "customer_history": states.split("takes the same arguments")[1],
     }.items():
@@ -34,7 +35,8 @@ def assert_prints_the_manual_s_tables(output):
 
 
 def test_the_example_builds(user):
-    assert blocks(read("README.md"), "sql")[0] == read("standalone/example/models/ordered_events.sql")
+    for page, model in {"README.md": "scans/ordered_scans", "docs/resequence.md": "ordered_events"}.items():
+        assert blocks(read(page), "sql")[0] == read(f"standalone/example/models/{model}.sql")
     user.models(own="select 1")
     assert [one.node.name for one in user.dbt("compile")] == ["own"], "the package includes no model"
 

@@ -25,8 +25,8 @@ unit_tests:
 
 
 def test_the_manual_s_models_and_tests_build(user):
-    readme, page = read("README.md"), read("docs/resequence.md")
-    model, choice = blocks(readme, "sql")[0], blocks(page.split("## Choose a bake time")[1], "sql")[0]
+    page = read("docs/resequence.md")
+    model, choice = blocks(page, "sql")[0], blocks(page.split("## Choose a bake time")[1], "sql")[0]
     one_sequence = {"number": "version", "arrived_at": "received_at", "prefix": "again_"}
     user.models(
         order_events=EVENTS,

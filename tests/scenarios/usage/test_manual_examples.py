@@ -17,7 +17,7 @@ from tests.support.project import Project, failure_text
 from resequencer.cli.main import main
 from resequencer.sample import classic_arrivals, one_at_a_time
 
-README = read("README.md").split("\n## Ledger: order files\n")[1]
+README = read("README.md").split("\n### Order files\n")[1]
 TRACE = read("docs/troubleshooting.md").split("\n## Trace one message\n")[1].split("\n## ")[0]
 
 
