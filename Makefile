@@ -171,7 +171,7 @@ else
 endif
 
 # tests/README.md describes the parts. TIMES=5 makes populations and soaks five times as large.
-PARTS := mutants ordering routing oracle inputs kills servers histories messagebox variants files sources targets releases versions stock standalone databases install lint
+PARTS = $(shell cat tests/long_parts.txt)
 PART ?= $(PARTS)
 TIMES ?= 1
 # pytest exits with 5 if it has selected no test. With ARGS that is no failure of a part.

@@ -43,28 +43,7 @@ LONGEST = ("shared_lake", "test_exactness.py", "test_messagebox_random.py", "tes
 
 # The only lake of `make test`.
 QUICK = "test_plain_sequences_agree_with_the_oracle"
-PARTS = (
-    "mutants",
-    "ordering",
-    "routing",
-    "oracle",
-    "inputs",
-    "kills",
-    "servers",
-    "histories",
-    "messagebox",
-    "variants",
-    "files",
-    "sources",
-    "targets",
-    "releases",
-    "versions",
-    "stock",
-    "standalone",
-    "databases",
-    "install",
-    "lint",
-)
+PARTS = Path(__file__).with_name("long_parts.txt").read_text().split()
 
 
 def is_integration(item) -> bool:
