@@ -8,7 +8,16 @@ import shutil
 import pytest
 from tests.support.process import ProcessProject, kill_while_writing, tables_of
 from tests.support.project import failure_text
-from tests.support.releases import FORMAT_1, FORMAT_2, NEWEST, RELEASE_0_3, RELEASE_0_4, Step, write_lake
+from tests.support.releases import (
+    FORMAT_1,
+    FORMAT_2,
+    NEWEST,
+    RELEASE_0_3,
+    RELEASE_0_4,
+    RELEASE_0_5,
+    Step,
+    write_lake,
+)
 
 # The second run forgets the first batch. The third, under this code, forgets nothing.
 RETENTION = {"retain": "1h", "tidy_every": 2}
@@ -61,7 +70,10 @@ def by_id(project, view, *columns):
     "release",
     [
         NEWEST,
-        *(pytest.param(one, marks=pytest.mark.long(part="releases")) for one in (RELEASE_0_3, RELEASE_0_4)),
+        *(
+            pytest.param(one, marks=pytest.mark.long(part="releases"))
+            for one in (RELEASE_0_3, RELEASE_0_4, RELEASE_0_5)
+        ),
     ],
 )
 def test_a_lake_of_a_recent_release_continues_with_its_files_in_another_place(project, tmp_path, release):
