@@ -208,7 +208,7 @@ def test_hl7_and_fix_get_the_settings_of_their_recipes(tmp_path, kind):
     proposal, recipe = propose(land_capture(tmp_path, kind)), read_recipe(FOLDER / f"{kind}.md").variables
     assert proposal.landing == recipe["landing"] | {"path": str(tmp_path)}
     assert (proposal.columns, proposal.rulesets) == (recipe["columns"], recipe["rulesets"])
-    with pytest.raises(ProposalError, match="has no named fields"):
+    with pytest.raises(ProposalError, match="Remove the flags"):
         propose(tmp_path, number="34")
 
 
@@ -216,6 +216,7 @@ def test_the_event_logs_of_quickfix_are_left_out(tmp_path):
     (land_capture(tmp_path, "fix") / "FIX.4.4-A-B.event.log").write_text(
         "20270102-17:07:06: Created session\n"
     )
+    (tmp_path / "FIX.4.4-A-B.seqnums").write_text("0000000002 : 0000000002")
     assert propose(tmp_path).landing["options"] == {"pathGlobFilter": "*.messages*"}
 
 

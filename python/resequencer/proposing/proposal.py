@@ -85,7 +85,7 @@ def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample]:
         say(f"Only the members {members} of archives are read.")
     if logs:
         proposal.landing.setdefault("options", {})["pathGlobFilter"] = MESSAGE_LOGS
-        say("QuickFIX's event logs are not read.")
+        say("QuickFIX's event logs and store files are not read.")
     if listing.has_unread:
         say("Files in subfolders are not read, unless you set the option recursiveFileLookup.")
     sample = sample_of(files, format, path, options)
@@ -117,6 +117,7 @@ def _add_numbering(proposal: Proposal, numbering: Numbering, is_whole: bool) -> 
     if numbering.wraps:
         proposal.ruleset["wrap_at"] = COUNTER_SIZE
         say(f"The number wraps: 0 follows {COUNTER_SIZE - 1}.")
+        say("If a sender can restart its counter, see the package's page docs/recipes/rtp.md.")
     start, reason = start_of(numbering.starts, is_whole)
     proposal.ruleset.update(start)
     say(reason)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from fnmatch import fnmatch
@@ -11,6 +12,7 @@ from resequencer.proposing.model import Proposal, ProposalError
 from resequencer.reading.content import File
 
 MESSAGE_LOGS = "*.messages*"
+_EVENT_LOG_OR_STORE = re.compile(r"[.](event|(body|header|session|\w*seqnums)$)")
 _COLUMNS = {
     "hl7": {
         "message_id": "{{ hl7('MSH-10') }}",
@@ -23,7 +25,7 @@ _COLUMNS = {
         "body": "value",
     },
     "fix": {
-        "message_id": "concat_ws('/', {{ fix(49) }}, {{ fix(34) }}, {{ fix(52) }})",
+        "message_id": "concat_ws('/', {{ fix(49) }}, {{ fix(56) }}, {{ fix(34) }}, {{ fix(52) }})",
         "sequence_id": "concat_ws('>', {{ fix(49) }}, {{ fix(56) }})",
         "sequence_number": "{{ fix(34) }}",
         "arrived_at": "coalesce(regexp_substr(value, '^[0-9]{8}-[0-9:.]*[0-9]'), {{ fix(52) }})",
@@ -60,19 +62,21 @@ def with_recipe(proposal: Proposal, has_flags: bool) -> Proposal:
     format = proposal.landing["format"]
     if has_flags:
         raise ProposalError(
-            f"The format {format} has no named fields. Remove the flags, and edit dbt_project.yml afterwards."
+            f"The format {format} takes its fields from its recipe. Remove the flags."
+            " To use other fields, edit resequencer__columns in dbt_project.yml afterwards."
         )
     reasons = [
         *proposal.reasons,
         *_REASONS[format],
         "The first messages wait for the bake time, so recent ones are released by a later run.",
-        f"docs/recipes/{format}.md explains these settings.",
+        "A gap that lasts longer than the bake time is skipped.",
+        f"The package's page docs/recipes/{format}.md explains these settings.",
     ]
     return replace(proposal, columns=_COLUMNS[format], rulesets=_RULESETS[format], reasons=reasons)
 
 
 def without_event_logs(files: Sequence[File]) -> list[File]:
-    """Return the message logs of a QuickFIX folder that also has event logs, or else nothing."""
+    """Return the message logs of a QuickFIX folder that also has event logs or its store, or else nothing."""
     logs = [file for file in files if fnmatch(file.path.name, MESSAGE_LOGS)]
     others = [file for file in files if not fnmatch(file.path.name, MESSAGE_LOGS)]
-    return logs if others and all(fnmatch(file.path.name, "*.event*") for file in others) else []
+    return logs if others and all(_EVENT_LOG_OR_STORE.search(file.path.name) for file in others) else []

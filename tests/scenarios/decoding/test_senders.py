@@ -68,6 +68,8 @@ def test_every_session_of_quickfix_equals_its_truth(project, cuts):
     }
     found = {name: [re.search("\x0117=([^\x01]*)", body)[1] for body in bodies] for name, bodies in reports.items()}  # fmt: skip
     assert found == truth_of("fix")
+    ids = [row.message_id for rows in sessions.values() for row in rows]
+    assert len(set(ids)) == len(ids)
     assert all(re.fullmatch(r"(?s)8=FIX.*\x0110=\d{3}\x01", body) for one in reports.values() for body in one)
     assert any("\n" in body for body in reports["J_NEWLINE"])
     assert any("ü" in body or "ä" in body or "ö" in body for body in reports["J_LATIN"])
@@ -156,7 +158,7 @@ def test_an_hl7_file_that_is_appended_to_arrives_with_its_modification_time(proj
 
 @LONG
 def test_a_fix_session_that_restarts_each_day(project):
-    (remedy,) = re.findall(r"give `'reset'` the value `(.*)`", read("docs/recipes/fix.md"))
+    (remedy,) = re.findall(r"in `properties` by `(.*)`", read("docs/recipes/fix.md"))
     with_recipe(project, "fix")
     columns = project.variables["columns"]
     columns["properties"] = columns["properties"].replace("{{ fix(141) }}", remedy)
