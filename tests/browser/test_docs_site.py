@@ -15,11 +15,10 @@ from unittest.mock import patch
 from urllib.parse import quote
 
 import pytest
-from playwright.sync_api import Page, expect, sync_playwright
-from tests.support.browser import BROWSER_ARGUMENTS, PROJECT, SCREENSHOTS
+from playwright.sync_api import Page, expect
+from tests.support.browser import LETTERS, PAINTED_NODES, PROJECT, VISIBLE_NODES, opened, photograph
 
 from resequencer.cli.docs import INTRODUCTION_ENDS, PLAIN_PATH, STEP, prepare, write_page
-from resequencer.setup.environment import BROWSER_VARIABLE, browser_command
 
 MODEL = "resequencer__released"
 ANCESTORS = {"resequencer_landing.messages", "resequencer__arrivals", "resequencer__ledger"}
@@ -37,24 +36,13 @@ ROLES = {
     "MessageBox": "resequencer__host_queue",
 }
 
-# The graph is Cytoscape's: it draws on canvases in #cy and keeps itself in a property of that element.
-VISIBLE_NODES = """
-() => document.getElementById('cy')._cyreg.cy.nodes(':visible').map(node => node.data('label') ?? node.id())
-"""
-
 NODES = """
 () => document.getElementById('cy')._cyreg.cy.nodes(':visible').map(
     node => [node.data('label') ?? node.id(), node.data('resource_type'), node.data('node_color') ?? null]
 )
 """
 
-# How high its letters are, in pixels; whether each line goes through models that are left out; and how a line is drawn.
-LETTERS = """
-() => {
-    const graph = document.getElementById('cy')._cyreg.cy;
-    return parseFloat(graph.nodes(':visible')[0].style('font-size')) * graph.zoom();
-}
-"""
+# Whether each line goes through models that are left out, and how it is drawn.
 THROUGH = """
 () => document.getElementById('cy')._cyreg.cy.edges(':visible').map(
     edge => [edge.source().data('name'), edge.target().data('name'), edge.data('through') === 1, edge.style('line-style')]
@@ -75,24 +63,6 @@ LINE_CONTRAST = """
     line.style.color = document.getElementById('cy')._cyreg.cy.edges(':visible')[0].style('line-color');
     const [high, low] = [getComputedStyle(line).color, getComputedStyle(behind).backgroundColor].map(luminance).sort((one, other) => other - one);
     return (high + 0.05) / (low + 0.05);
-}
-"""
-
-# Per visible node that is in the picture as a whole, whether anything is painted where the graph says that it is.
-PAINTED_NODES = """
-() => {
-    const graph = document.getElementById('cy')._cyreg.cy;
-    const canvas = document.querySelector('#cy canvas[data-id="layer2-node"]');
-    const scale = canvas.width / canvas.clientWidth;
-    const paper = canvas.getContext('2d');
-    const boxes = graph.nodes(':visible').map(node => node.renderedBoundingBox({includeLabels: false}));
-    const isInside = box => box.x1 >= 0 && box.y1 >= 0 && box.x2 <= canvas.clientWidth && box.y2 <= canvas.clientHeight;
-    return boxes.filter(isInside).map(box => {
-        // Of many nodes, each is less than a pixel high.
-        const [x, y, width, height] = [box.x1 - 1, box.y1 - 1, box.w + 2, box.h + 2].map(size => size * scale);
-        const pixels = paper.getImageData(x, y, width, height).data;
-        return pixels.some((value, index) => index % 4 === 3 && value > 0);
-    });
 }
 """
 
@@ -117,26 +87,8 @@ def requested() -> list[str]:
 @pytest.fixture(scope="module")
 def page(site: Path, requested: list[str]) -> Iterator[Page]:
     """The site, open in a browser at its first page; a script error fails the last test."""
-    browser = browser_command()
-    if browser is None:
-        pytest.skip(f"no Chromium here: install it, or name one in {BROWSER_VARIABLE}")
-    errors: list[str] = []
-    with sync_playwright() as playwright:
-        running = playwright.chromium.launch(executable_path=browser, args=list(BROWSER_ARGUMENTS))
-        opened = running.new_page(viewport={"width": 1600, "height": 1000})
-        # The layout of all models is slow on a busy machine.
-        opened.set_default_timeout(120_000)
-        opened.on("pageerror", lambda error: errors.append(str(error)))
-        opened.on("request", lambda request: requested.append(request.url))
-        opened.goto(site.as_uri())
-        yield opened
-        running.close()
-    assert errors == []
-
-
-def photograph(page: Page, name: str) -> None:
-    SCREENSHOTS.mkdir(parents=True, exist_ok=True)
-    page.screenshot(path=SCREENSHOTS / f"{name}.png")
+    with opened(site, requested) as shown:
+        yield shown
 
 
 def model_names(pattern: str = "*") -> set[str]:
@@ -333,7 +285,7 @@ def test_private_macros_are_not_in_the_menu(page: Page, site: Path) -> None:
 
 def test_readme_shows_the_pages() -> None:
     readme = (PROJECT / "README.md").read_text(encoding="utf-8")
-    shown = set(re.findall(r"!\[[^\]]{20,}\]\((docs/images/[\w.-]+)\)", readme))
+    shown = set(re.findall(r"\]\((docs/images/[\w.-]+)\)", readme))
     assert {"docs/images/docs.png", "docs/images/lineage.png"} <= shown
     assert all((PROJECT / picture).is_file() for picture in shown)
 

@@ -31,7 +31,7 @@ def anchors(text: str) -> set[str]:
 def links(text: str) -> list[str]:
     """The targets of relative links and pictures. `#!` starts a route of dbt's documentation site."""
     prose = re.sub(r"(`+)[^\n]*?\1", "", FENCE.sub("", text))
-    return [link for link in re.findall(r"\]\(([^)\s]+)\)", prose) if not re.match(r"\w+:|#!", link)]
+    return [link for link in re.findall(r"\]\(([^)\s]+)\)", prose) if not re.match(r"\w+:|(\?\w+)?#!", link)]
 
 
 def resolves(link: str, page: Path) -> bool:
