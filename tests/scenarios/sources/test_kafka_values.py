@@ -209,7 +209,7 @@ def test_a_topic_that_moves_to_a_registry_stops_the_run(project, broker, registr
     broker.send("moved", *((0, "a", one) for one in (b'{"version": 8}', *framed)))
     assert "has 2 new values that begin with a schema registry's frame" in project.refusal(*ARRIVALS)
     landing["value"] = {"registry": {"url": registry}, "format": "json"}
-    assert [row[0] for row in project.ingest("sequence_number")] == ["7", "8", "0", "1"]
+    assert [row[0] for row in project.ingest("sequence_number")] == [7, 8, 0, 1]
 
 
 NESTED = """
