@@ -70,14 +70,14 @@
         when flat is not null then array((case
             when flat['__deleted'] = 'true' then 'd'
             when arrays_overlap(map_keys(flat), array('__op', '__deleted', '__table', {{ key }})) then coalesce(flat['__op'], 'u')
-        end as op, flat as fields))
+        end as op, flat as body))
         {#- An update of the key ends the old key. The sum is null if `before` lacks a part of it. #}
         when op = 'u' and before is not null and 0 < 0
             {%- for name in events.key %}
             + int(before[{{ resequencer.sql_text(name) }}] <> after[{{ resequencer.sql_text(name) }}])
             {%- endfor %}
-            then array(('d' as op, before as fields), (op, after as fields))
-        else array((op, if(op = 'd', before, after) as fields))
+            then array(('d' as op, before as body), (op, after as body))
+        else array((op, if(op = 'd', before, after) as body))
     end) changes as _op, _fields
     {#- Schema changes, logical messages, transaction marks, tombstones and heartbeats change no row. #}
     where case

@@ -43,7 +43,8 @@
         select
             *,
             sum(if(is_stored, -1, 1)) over (
-                {{ in_sequence }}, is_history, number, load order by is_stored desc, is_unmatched, arrival rows unbounded preceding
+                {{ in_sequence }}, is_history, number, load
+                order by is_stored desc, is_unmatched asc, arrival asc rows unbounded preceding
             ) > 0 as is_new
         from _matched
 

@@ -43,7 +43,7 @@
             coalesce(
                 {{ earlier.get('ending', 'null') }},
                 min(if(own_rejection is null and announced_last is not null, {{ announcement }}, null)) over (
-                    {{ in_sequence }} order by number desc, arrival rows between unbounded preceding and unbounded following
+                    {{ in_sequence }} order by number desc, arrival asc rows between unbounded preceding and unbounded following
                 )
             ) as ending
             {%- else -%}
@@ -86,7 +86,7 @@
             number <= {{ highest_released }} or {{ resequencer._timer_end(overtaken_us, rule, earlier) }} <= arrived_us as is_late
             {%- endif %}
         from _bounded
-        window higher as ({{ in_sequence }} order by number desc, arrival rows between unbounded preceding and 1 preceding)
+        window higher as ({{ in_sequence }} order by number desc, arrival asc rows between unbounded preceding and 1 preceding)
 
     ),
 

@@ -37,9 +37,9 @@
         zip_with(
             inner_versions, slice(inner_versions || array(struct(extra, payload)), 2, size(inner_versions)),
             (one, next) -> {{ resequencer._inner_version_json(spec) }}
-        ) ||
+        )
         {%- endif %}
-        if(is_sent, array({{ resequencer._version_json('extra', {'kept': kept}) }}), array()) as memory
+        {{ '|| ' if spec.track }}if(is_sent, array({{ resequencer._version_json('extra', {'kept': kept}) }}), array()) as memory
     from _states
 {%- endmacro %}
 

@@ -39,7 +39,8 @@
 
 {% macro distinct_versions(feed, previous_run) -%}
     {#- A version has the last load of its copies, and the first of their times. The columns are those that states_of_versions needs. -#}
-    {%- set copies = 'partition by bucket, row_key, sort_key, is_deleted, payload_hash order by is_replaced, load desc, is_stored' -%}
+    {%- set copies = 'partition by bucket, row_key, sort_key, is_deleted, payload_hash'
+        ~ ' order by is_replaced asc, load desc, is_stored asc' -%}
     {%- set extra = {'diagnostics': 'diagnostics', 'origin': 'origin_of_copies'} -%}
     {%- if previous_run.is_incremental -%}
         {%- for name in ['key_summary', 'is_deleted', 'payload_hash'] + resequencer.version_facts() | list if name not in extra -%}
