@@ -13,7 +13,7 @@ import json
 import re
 import shutil
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, cast
@@ -149,12 +149,12 @@ def compiled_files(folder: Path) -> list[Path]:
     return sorted(path for path in folder.rglob("*.sql") if path.is_file() and not DBTS_OWN.match(path.name))
 
 
-def lint_files(paths: Sequence[Path]) -> Iterator[Finding]:
+def lint_files(paths: Sequence[Path], left_out: Iterable[str] = LEFT_OUT) -> Iterator[Finding]:
     """Lint compiled files and yield sqlfluff's findings, file by file."""
     config = FluffConfig.from_root(
         extra_config_path=str(ROOT / ".sqlfluff"),
         ignore_local_config=True,
-        overrides={"templater": "raw", "exclude_rules": ",".join(LEFT_OUT)},
+        overrides={"templater": "raw", "exclude_rules": ",".join(left_out)},
     )
     # target/ is in .sqlfluffignore, for the models' own lint.
     sys.setrecursionlimit(RECURSION)

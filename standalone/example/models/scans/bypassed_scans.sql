@@ -1,2 +1,7 @@
 {{ config(materialized='view') }}
-select parcel, scan, reason from {{ ref('ordered_scans') }} where verdict = 'bypass'
+select
+    parcel,
+    scan,
+    reason
+from {{ ref('ordered_scans') }}
+where verdict = 'bypass'

@@ -1,3 +1,8 @@
 {{ config(materialized='view') }}
-select parcel, last_number, missing_count, is_complete, closed_at
+select
+    parcel,
+    last_number,
+    missing_count,
+    is_complete,
+    closed_at
 from ({{ resequencer.status_of_verdicts(ref('ordered_scans'), sequence='parcel') }})
