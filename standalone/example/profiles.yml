@@ -19,7 +19,7 @@ example:
         spark.sql.shuffle.partitions: "4"
         spark.databricks.delta.snapshotPartitions: "1"
         spark.ui.showConsoleProgress: "false"
-        spark.log.level: ERROR
+        spark.driver.extraJavaOptions: -Dlog4j2.configurationFile=log4j2.properties
         # Delta Lake. Without the first line, the metastore logs an error whenever dbt replaces a Delta table.
         spark.hadoop.hive.metastore.disallow.incompatible.col.type.changes: "false"
         spark.sql.extensions: io.delta.sql.DeltaSparkSessionExtension

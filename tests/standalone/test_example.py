@@ -1,5 +1,6 @@
 """The example project prints the results that the manual shows."""
 
+import re
 import shutil
 import subprocess
 
@@ -52,4 +53,8 @@ def test_the_example_builds(user):
 
 @pytest.mark.long(part="standalone")
 def test_make_example():
-    assert_prints_the_manual_s_tables(subprocess.check_output(["make", "example"], cwd=ROOT, text=True))
+    output = subprocess.check_output(["make", "example"], cwd=ROOT, text=True, stderr=subprocess.STDOUT)
+    assert_prints_the_manual_s_tables(output)
+    # Java prints this warning for an option that Spark's launcher always adds.
+    unavoidable = "WARNING: Using incubator modules: jdk.incubator.vector"
+    assert set(re.findall(r".*(?:WARN[^=]|ERROR[^=]|log level|log4j).*", output)) <= {unavoidable}
