@@ -25,7 +25,7 @@ class Team(UserProject):
         self.package = copy_of_project(root / "package")
         for test in (ROOT / "tests").glob("*.sql"):
             shutil.copy(test, self.package / "tests")
-        self._install(self.package)
+        self.install(self.package)
 
         output = {"type": "spark", "method": "session", "host": "NA"}
         outputs = {"prod": output | {"schema": self.schema}, "ci": output | {"schema": f"{self.schema}_ci"}}

@@ -38,7 +38,7 @@ class UserProject:
         self.spark, self.root, self.schema = spark, root, f"user_{uuid4().hex[:12]}"
         for folder in ("models", "dbt_packages"):
             (root / folder).mkdir()
-        self._install(PACKAGE)
+        self.install(PACKAGE)
         project = {"name": "shop", "profile": "shop", "flags": {"send_anonymous_usage_stats": False}}
         output = (output or {"type": "spark", "method": "session", "host": "NA"}) | {"schema": self.schema}
         (root / "dbt_project.yml").write_text(yaml.safe_dump(project))
@@ -54,11 +54,11 @@ class UserProject:
         """Installs the macros of an earlier release for a while."""
         archive = subprocess.check_output(["git", "archive", commit, "standalone"], cwd=PACKAGE.parent)
         subprocess.run(["tar", "-x"], cwd=self.root, input=archive, check=True)
-        self._install(self.root / "standalone")
+        self.install(self.root / "standalone")
         yield
-        self._install(PACKAGE)
+        self.install(PACKAGE)
 
-    def _install(self, package):
+    def install(self, package):
         link = self.root / "dbt_packages/resequencer"
         link.unlink(missing_ok=True)
         link.symlink_to(package)

@@ -171,9 +171,9 @@ def test_a_lake_of_0_6_0_keeps_its_owner_through_a_copy_and_a_lost_catalog(team,
     team.project["vars"]["resequencer__arrivals_cursor_by"] = "message_type"
     team.save()
     ledger = ("--select", "+resequencer__ledger")
-    team._install(tmp_path / "release")
+    team.install(tmp_path / "release")
     team.dbt("run", *ledger, "--no-partial-parse")
-    team._install(team.package)
+    team.install(team.package)
 
     refused = f"belongs to the schema {team.schema},"
     assert refused in team.refusal("run", "--target", "ci", *ledger)
