@@ -36,7 +36,6 @@ def test_an_overtaken_run_changes_nothing(project: Project) -> None:
     assert_overtaken(project, "resequencer__ledger", "'released' as disposition, 2L as batch_group")
 
 
-@pytest.mark.long(part="kills")
 def test_an_overtaken_empty_batch_deletes_nothing(project: Project) -> None:
     project.query("create schema {s}")
     project.query("create view {s}.events as select 1 as id")

@@ -55,7 +55,6 @@ def test_plain_sequences_agree_with_the_oracle(project):
     rebuild_and_compare(project, population, clocks)
 
 
-@pytest.mark.long(part="ordering")
 def test_all_modes_at_once_agree_with_the_oracle(project):
     clocks = [11, 40]
     population = [

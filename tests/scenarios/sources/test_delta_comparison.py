@@ -93,7 +93,7 @@ def changed_columns(columns, changes, draw):
     return columns
 
 
-@pytest.mark.parametrize("seed", [*range(6), *(pytest.param(n, marks=LONG) for n in range(6, 60 * TIMES))])
+@pytest.mark.parametrize("seed", [*range(2), *(pytest.param(n, marks=LONG) for n in range(2, 60 * TIMES))])
 def test_each_new_row_is_read_once_or_the_run_names_the_way_on(new_rows, call_macro, seed):
     draw, source = random.Random(seed), ("table", "view")[seed % 2]
 

@@ -186,6 +186,9 @@ def way(request: pytest.FixtureRequest, project: Project, monkeypatch: pytest.Mo
     return str(request.param)
 
 
+@pytest.mark.parametrize(
+    "way", ["admin", pytest.param("sql", marks=pytest.mark.long(part="sources"))], indirect=True
+)
 def test_holes_and_deleted_topics_stop_no_run_but_lost_records_do(
     project: Project, broker: Broker, way: str
 ) -> None:

@@ -169,7 +169,7 @@ def test_each_kind_of_input_is_looked_at(project: Project) -> None:
     assert check_for_input(project, **settings).since(before.marks) == landed
 
 
-@pytest.mark.parametrize("name", ["source", "above"])
+@pytest.mark.parametrize("name", ["source", pytest.param("above", marks=pytest.mark.long(part="targets"))])
 def test_a_poll_sees_the_new_files_of_a_parquet_table(project: Project, call_macro, name: str) -> None:
     """No command starts between the polls, so the session keeps its listings, as over Spark Connect."""
     with call_macro.connected():
