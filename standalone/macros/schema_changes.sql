@@ -103,8 +103,10 @@
 
 {% macro _fits_as_json(type, stored) -%}
     {#- An untyped null would lose the stored values, and a narrower fraction would round them. -#}
-    {%- if modules.re.match('decimal|double', stored) -%}
-        ({{ type }} = {{ resequencer.sql_text(stored) }})
+    {%- if stored == 'double' -%}
+        ({{ type }} = 'double')
+    {%- elif stored.startswith('decimal') -%}
+        (endswith({{ type }}, ',{{ stored.split(',')[1] }}') and startswith({{ type }}, 'decimal'))
     {%- else -%}
         ({{ type }} <> 'void' and {{ resequencer._fits_by_name(type, stored) }})
     {%- endif -%}
@@ -121,27 +123,28 @@
 {%- endmacro %}
 
 {% macro _fits_by_position(type, stored) -%}
-    {#- The same type fits, and so does a narrower number. -#}
-    {%- set narrower = {
-        'smallint': ['tinyint'], 'int': ['tinyint', 'smallint'], 'bigint': ['tinyint', 'smallint', 'int'],
-        'double': ['tinyint', 'smallint', 'int', 'float'],
-    }.get(stored, []) -%}
-    {%- set decimal = modules.re.findall('^decimal[(]([0-9]+),([0-9]+)[)]$', stored) -%}
+    {#- The same type fits, and so does a number that the merge need not round. The merge itself stops at a value that is too large. -#}
+    {%- set narrower = {'float': ['tinyint', 'smallint'], 'double': ['tinyint', 'smallint', 'int', 'float']}.get(stored, []) -%}
     {%- set given, wanted = resequencer._plain_type(type, stored), resequencer._plain_type(resequencer.sql_text(stored), stored) -%}
     (
         {{ type }} in ({{ resequencer.text_literals(narrower + ['void']) }})
-        {%- if decimal %}
-        {%- set digits, scale = decimal[0] | map('int') | list %}
-        or (
-            try_cast(regexp_extract({{ type }}, '^decimal[(][0-9]+,([0-9]+)') as int) <= {{ scale }}
-            and try_cast(regexp_extract({{ type }}, '^decimal[(]([0-9]+)') as int)
-            - try_cast(regexp_extract({{ type }}, '^decimal[(][0-9]+,([0-9]+)') as int) <= {{ digits - scale }}
-            or decode({{ type }}, 'tinyint', 3, 'smallint', 5, 'int', 10, 'bigint', 19) <= {{ digits - scale }}
-        ) is true
+        {%- if modules.re.match('decimal|(tiny|small|big)?int$', stored) %}
+        or {{ resequencer._fits_decimal_places(type, (modules.re.findall(',([0-9]+)', stored) or [0]) | first | int) }}
         {%- else %}
         or {{ given }} = {{ wanted }}
         {%- endif %}
     )
+{%- endmacro %}
+
+{% macro _fits_decimal_places(type, places) -%}
+    {#- Spark compares both numbers in a type of at most 38 digits. If that is too short, it drops decimal places. -#}
+    {%- set whole = "'tinyint', 3, 'smallint', 5, 'int', 10, 'bigint', 19" -%}
+    {%- set digits = 'try_cast(regexp_extract(' ~ type ~ ", '^decimal[(]([0-9]+)') as int)" -%}
+    {%- set given_places = 'try_cast(regexp_extract(' ~ type ~ ", '^decimal[(][0-9]+,([0-9]+)') as int)" -%}
+    (
+        decode({{ type }}, {{ whole }}) <= {{ 38 - places }}
+        or ({{ given_places }} <= {{ places }} and {{ digits }} - {{ given_places }} <= {{ 38 - places }})
+    ) is true
 {%- endmacro %}
 
 {% macro _plain_type(type, stored) -%}

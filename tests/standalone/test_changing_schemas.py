@@ -1,5 +1,7 @@
 """Incremental state tables whose input loses, widens, retypes or reorders columns."""
 
+import re
+
 import pytest
 from tests.support.change_events import debezium, event
 from tests.support.manual import blocks, read
@@ -31,6 +33,7 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         customers="1 as n, 1 as load, cast(1.5 as decimal(10,2)) as price, 'f' as fax, 1 as qty",
         nested="1 as n, 1 as load, struct('Oslo' as city, 150 as zip) as address, 'a@x' as Email, 5000000000 as big",
         retyped="1767225600000 as n, 1 as load, 1 as qty",
+        longer="1 as n, 1 as load, 1 as part, 1.25 as price",
     )
     user.models(
         customers=of_table(user, "customers"),
@@ -38,6 +41,9 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         cased=of_cte(user, "nested").replace("*", "id, n, load, address, Email"),
         retyped=merged_by("id")
         + call("latest_state", f"'{user.schema}.retyped_input'", **STATE, columns=["id"]),
+        longer=merged_by(["part", "version_number"])
+        + call("state_history", f"'{user.schema}.longer_input'", **STATE | {"key": "part"}),
+        overflows=of_table(user, "longer", columns={"part": "part * if(load = 1, 1, 2000000000) * load"}),
         widened=of_cte(user, "retyped", order_by="load", columns=["qty"]),
     )
     user.dbt("run")
@@ -47,6 +53,7 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         customers="2 as n, 2 as load, cast(0.0049 as decimal(12,4)) as price, 1 as qty",
         nested="2 as load, 2 as n, struct(3000 as zip, 'Bern' as city) as address, 'b@x' as email, 7 as big",
         retyped="timestamp '2026-01-02' as n, 2 as load, 2.75D as qty",
+        longer="2L as n, 2 as load, 1L as part, cast(2.5 as decimal(20,1)) as price",
     )
     user.models(cased=of_cte(user, "nested").replace("*", "id, n, load, address, email"))
     errors = user.errors("run")
@@ -58,7 +65,12 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         "The order value n has changed its type to timestamp, but retyped stores bigint" in errors["retyped"]
     )
     assert len(errors.pop("retyped").splitlines()) < 12
+    assert re.search("(?s)OVERFLOW.*`part`", errors.pop("overflows"))
     assert errors == {}
+    assert user.rows("select valid_from, valid_to, string(price) from {s}.longer order by n") == [
+        (1, 2, "1.25"),
+        (2, None, "2.50"),
+    ]
     both = [("Oslo", 150, "a@x"), ("Bern", 3000, "b@x")]
     for model in ("nested", "cased"):
         assert user.rows(f"select address.city, address.zip, email from {{s}}.{model} order by n") == both
@@ -128,7 +140,7 @@ def test_rarer_changes_of_a_column(user):
         mapped="2 as n, 2 as load, struct('Bern' as city, '3000' as zip) as address, 'gold' as tier",
     )
     with_map = of_cte(user, "mapped", {"on_schema_change": "append_new_columns"}, ", map(1, 2) as pairs")
-    user.models(mirror=mirror("bigint"), with_map=with_map)
+    user.models(mirror=mirror("numeric(12,2)"), with_map=with_map)
     errors = user.errors("run")
     for model, said in {
         "gains": "The column address has changed its type",
@@ -139,7 +151,7 @@ def test_rarer_changes_of_a_column(user):
         "with_map": "The input has the new column tier",
         "rounded": "The column price has changed its type to decimal(1,1)",
         "dated": "The order value day has changed its type to timestamp",
-        "mirror": "The column qty has changed its type to bigint",
+        "mirror": "The column qty has changed its type to decimal(12,2)",
     }.items():
         assert said in errors[model]
 
