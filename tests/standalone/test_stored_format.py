@@ -73,13 +73,15 @@ def test_incremental_models_store_the_pinned_values(user):
 @pytest.mark.parametrize(
     "names",
     [
-        ["latest", "mirror"],
-        pytest.param(["of_cte", "periods", "mirror_periods"], marks=pytest.mark.long(part="standalone")),
+        ["latest", "periods", "mirror", "ordered"],
+        pytest.param(["of_cte", "mirror_periods"], marks=pytest.mark.long(part="standalone")),
     ],
 )
 def test_incremental_models_of_release_0_6_continue_from_their_cursor(user, names):
     land(user)
-    user.models(**{name: typical_models()[name] for name in names})
+    ordered = call("resequence", "'pinned.changes'", sequence="id", number="n", arrived_at="timestamp_seconds(load)")  # fmt: skip
+    models = typical_models() | {"ordered": merged_by("_row_key") + ordered}
+    user.models(**{name: models[name] for name in names})
     with user.release("cc338f32"):
         user.dbt("run")
 
@@ -89,10 +91,11 @@ def test_incremental_models_of_release_0_6_continue_from_their_cursor(user, name
     user.rows(f"insert into pinned.events values ('{later}', 3), ('{event('c', 41, id=9)}', 0)")
     for one in user.dbt("run"):
         plan = user.spark.sql(one.node.compiled_code)._jdf.queryExecution().analyzed().toString()
-        assert plan.count("WithCTE") == 1, "Spark 4.1 confuses nested CTEs, but only in a new process"
+        assert plan.count("WithCTE") <= 1, "Spark 4.1 confuses nested CTEs, but only in a new process"
     for name, query, rows in [
         ("latest", "select id, n, email, bio from {} where not is_deleted", [(1, 3, "a@x", "long")]),
         ("mirror", "select id, bio, int(total) from {}", [(1, "long", 0), (2, "b", None)]),
+        ("ordered", "select n, release_position from {} where id = 1", [(1, 1), (2, 2), (3, 3)]),
         ("of_cte", "select id, n from {}", [(1, 3), (2, 3), (9, 1)]),
         ("periods", "select n, email from {} where id <> 2", [(1, "a@x"), (2, "a@x"), (3, "a@x")]),
         (

@@ -170,7 +170,7 @@ def test_a_lake_of_format_1_is_migrated_and_continues(project, tmp_path):
 
 
 @pytest.mark.long(part="releases")
-@pytest.mark.parametrize("release", [FORMAT_2, RELEASE_0_4, NEWEST])
+@pytest.mark.parametrize("release", [FORMAT_2, RELEASE_0_4, RELEASE_0_5, NEWEST])
 def test_a_lake_of_format_2_with_subscriptions_continues(project, new_project, release):
     subscriptions = [
         {"name": "work", "match": {"sequence_id": "job"}, "delivery": "acknowledged"},

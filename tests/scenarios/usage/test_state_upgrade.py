@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 import pytest
 from tests.oracle.state import UNCHANGED, history
 from tests.support.project import ROOT, Project
-from tests.support.releases import RELEASE_0_4, RELEASE_0_5, unpack
+from tests.support.releases import NEWEST, RELEASE_0_4, RELEASE_0_5, unpack
 from tests.support.user_project import call, merged_by
 
 KEYS = {"latest_state": ["sequence_id"], "state_history": ["sequence_id", "version_number"]}
@@ -65,10 +65,10 @@ def test_models_of_the_first_format_continue(lake, tmp_path, runs):
     (root / "models/tracked_history.sql").write_text(tracked)
     variables = {"rulesets": [{"name": "rows", "key_type": "long", "bake_time": "1m"}]}
     project = Project.in_folder(tmp_path, root=root, has_fixed_files=True, variables=variables)
-    # Each release builds one of the models for each macro.
     built_by = {
         RELEASE_0_4: ["same_latest_state", "wider_state_history"],
-        RELEASE_0_5: ["wider_latest_state", "same_state_history"],
+        RELEASE_0_5: ["wider_latest_state"],
+        NEWEST: ["same_state_history"],
     }
 
     sequences = defaultdict(list)
