@@ -32,7 +32,8 @@
     {%- set columns = [] -%}
     {%- for name in compared -%}{%- do columns.append(resequencer.quoted_name(name)) -%}{%- endfor -%}
     {%- set lost = 'The input of ' ~ model.name ~ ' no longer gives a stored ' ~ row_key ~ ', and a merge cannot delete it.'
-        ~ ' Fix: restore a lost row, delete its sequence from the model, or use --full-refresh. The row: ' -%}
+        ~ ' Fix: restore a lost row, delete its sequence from the model, or use --full-refresh.'
+        ~ ' An input that expires needs the argument loaded_at. The row: ' -%}
     select distinct _sequence as _changed_key
     from (
         select
