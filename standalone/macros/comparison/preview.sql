@@ -14,11 +14,16 @@
     {%- set rule = resequencer.ordering_rule(table, as_of=none, **given) -%}
     {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
 
-    {#- The key has the run in which a row landed, and the row's place among the copies of its number. -#}
+    {#-
+        The key has the run in which a row landed, and the row's place among the copies of its number.
+        Equal copies have no order, so the stored duplicate comes last. Otherwise they could swap their verdicts.
+    -#}
     {%- set arrival_order = [
         "bigint(substring_index(" ~ row_key ~ ", '-', 1))", resequencer.microseconds_of_time(rule.arrived_at),
     ] + rule.tiebreak + [
-        resequencer.exact_bigint('string(' ~ rule.number ~ ')'), "bigint(substring_index(" ~ row_key ~ ", '-', -1))",
+        resequencer.exact_bigint('string(' ~ rule.number ~ ')'),
+        names.reason ~ " <=> 'duplicate'",
+        "bigint(substring_index(" ~ row_key ~ ", '-', -1))",
     ] -%}
     {%- set clock_query -%}
         select string(max(bigint(get_json_object({{ names.last_run }}, '$.{{ resequencer.run_fact_keys().clock_us }}'))))
