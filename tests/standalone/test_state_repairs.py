@@ -26,7 +26,9 @@ def test_no_load_is_skipped_silently_by_an_incremental_model(user):
     ahead = user.append(
         "ahead", timed, [(1, 1, now - timedelta(minutes=5)), (2, 1, now + timedelta(hours=2))]
     )
+    single = user.append("single", "id int, n int, load int", [(1, 1, 500)])
     user.models(
+        after_one_load=merged_by("id") + call("latest_state", single, **STATE),
         restarted=merged_by("id")
         + call("latest_state", changes, **STATE, deleted_when="gone", columns=["n"]),
         future=merged_by("id") + call("latest_state", ahead, **STATE, lookback="1h"),
@@ -44,8 +46,10 @@ def test_no_load_is_skipped_silently_by_an_incremental_model(user):
         "changes", numbered, [(1, 1, False, 0), (2, 1, False, 500), (1, 2, False, 0), (4, 1, False, 7)]
     )
     user.replace("ahead", timed, [(1, 2, now), (3, 1, now)])
+    user.append("single", "id int, n int, load int", [(1, 2, 0), (2, 1, 500)])
     errors = user.errors("build")
-    (said,) = user.log
+    after_one_load, said = sorted(user.log)
+    assert "after_one_load: The run skips 1 new rows, because their load is below 500" in after_one_load
     assert "restarted: The run skips 1 new rows, because their load is below 500" in said
     ((test, message),) = errors.items()
     assert "no_load_skipped_restarted" in test

@@ -12,6 +12,7 @@
         select to_json(struct(
             count_if(is_first) as first_rows,
             count_if(is_unread) as unread_rows,
+            count_if(not is_unread) as skipped_first_rows,
             max({{ resequencer.load_for_cursor('load', resequencer.sql_text(cursor.type)) }}) as newest_load
         ))
         from (
@@ -22,17 +23,18 @@
     {%- endset -%}
     {%- set found = fromjson(run_query(query).rows[0][0]) -%}
 
-    {%- set is_first_skipped = first_load < cursor.load - resequencer.lookback_in(lookback, cursor.type) -%}
+    {%- set gained = 0 if cursor.first_load_rows is none else found.first_rows - cursor.first_load_rows -%}
+    {#- A first load that is still read may gain rows itself. Then the rows below it count as new only if all of them can be. -#}
+    {%- set is_first_read = found.skipped_first_rows < found.first_rows -%}
+    {%- set skipped = 0 if is_first_read and found.skipped_first_rows > gained else [gained, found.skipped_first_rows] | min -%}
     {%- set below = loaded_at ~ ' is below ' ~ resequencer.load_literal(cursor.load, cursor.type) -%}
     {%- set fix -%}
         Fix: run once with a lookback that covers them. If the loads have restarted, also give new ones higher values than all earlier ones.
     {%- endset -%}
     {%- if not found.unread_rows and run_query('select 1 from ' ~ relation ~ ' limit 1').rows -%}
         {%- do resequencer.warn_of_input('The run skips all rows, because ' ~ below ~ ' in the whole input. ' ~ fix) -%}
-    {%- elif is_first_skipped and cursor.first_load_rows is not none and found.first_rows > cursor.first_load_rows -%}
-        {%- do resequencer.warn_of_input(
-            'The run skips ' ~ (found.first_rows - cursor.first_load_rows) ~ ' new rows, because their ' ~ below ~ '. ' ~ fix
-        ) -%}
+    {%- elif skipped > 0 -%}
+        {%- do resequencer.warn_of_input('The run skips ' ~ skipped ~ ' new rows, because their ' ~ below ~ '. ' ~ fix) -%}
     {%- endif -%}
     {%- do return({
         'first_load': first_load, 'first_load_rows': found.first_rows, 'unread_rows': found.unread_rows,
