@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from functools import partial
 from uuid import uuid4
 
-from bench.arrivals import BAKE_TIME, generate
+from bench.arrivals import BAKE_TIME, COLUMNS, generate
 from bench.lake import ROOT, Lake
 from bench.macro import model_seconds, stock_process_seconds, user_project
 from bench.measures import AS_OF, AS_OF_US, RULESETS, Measure, arrivals_table, in_rounds
@@ -23,7 +23,7 @@ _MODEL = f"""
     '%s', 'sequence_id', 'sequence_number', 'arrived_at', bake_time='{BAKE_TIME}', tiebreak='position', as_of='{AS_OF}', loaded_at='load'
 ) }}}}
 """
-_VERDICTS = "select position, verdict, unix_micros(settled_at) from macro.%s where verdict <> 'pending'"
+_VERDICTS = "select position, verdict, unix_micros(settled_at) from %s where verdict <> 'pending'"
 
 
 class _Stream:
@@ -70,7 +70,7 @@ def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
         return lake.elapsed()
 
     times = list(in_rounds({"model": stream.build, "job": job}, rounds))
-    check_against_job(lake, _VERDICTS % "final", folders[-1])
+    check_against_job(lake, _VERDICTS % "macro.final", folders[-1])
     pairs = [(one["model"], one["job"]) for one in times]
     yield Measure("final-first", f"a first {count:,} rows", "the streaming job", pairs)
 
@@ -84,11 +84,7 @@ def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
     times = list(
         in_rounds({"model": stream.land_and_run, "ledger": ledger, "longer": longer.land_and_run}, rounds)
     )
-    own, other = (
-        lake.spark.sql(query) for query in (_VERDICTS % "final", LEDGER_VERDICTS.format(schema="lean"))
-    )
-    if own.count() != other.count() or not own.exceptAll(other).isEmpty():
-        raise SystemExit(f"The ledger disagrees: {own.exceptAll(other).take(3)}")
+    _check_against_ledger(lake, "macro.final", "lean")
     pairs = [(one["model"], one["ledger"]) for one in times]
     yield Measure("final-small", f"{SMALL:,} more rows", "the lean ledger", pairs)
     pairs = [(one["longer"], one["model"]) for one in times]
@@ -97,11 +93,9 @@ def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
 
 def whole_processes(lake: Lake, rounds: int) -> Measure:
     """final-process: `dbt run` processes on stock dbt-spark over 1,000 new rows, with the parse and Spark's start."""
-    folder, sent = lake.home / "process_input", 0
-    table = f"delta.`{folder}`"
+    folder, table, sent = lake.home / "process_input", "default.process_input", 0
     model = user_project(lake.home / "process_model", _MODEL % table)
     ledger = user_project(lake.home / "process_ledger", "{{ config(enabled=false) }}", None)
-    (ledger / "dbt_packages/resequencer").symlink_to(ROOT)
     settings = {
         "rulesets": RULESETS,
         "as_of": AS_OF,
@@ -111,18 +105,36 @@ def whole_processes(lake: Lake, rounds: int) -> Measure:
     }
     variables = json.dumps({f"resequencer__{name}": value for name, value in settings.items()})
 
+    # Each project has a metastore of its own.
+    create = f"create table {table} using delta location '{folder}'"
+    lake.spark.sql(f"create table delta.`{folder}` ({COLUMNS}, load int) using delta")
+    for project in (model, ledger):
+        stock_process_seconds(project, "show", "--limit", "-1", "--inline", create)
+    (ledger / "dbt_packages/resequencer").symlink_to(ROOT)
+
     def land_and_run() -> float:
         nonlocal sent
         generate(lake.spark, "default.process_rows", 100, SMALL // 100, first=sent + 1)
         rows = lake.spark.table("default.process_rows").where(f"sequence_number > {sent}")
         rows.selectExpr("*", f"{sent} as load").write.format("delta").mode("append").save(str(folder))
         sent += SMALL // 100
-        return stock_process_seconds(model)
+        return stock_process_seconds(model, "run")
 
-    times = in_rounds(
-        {"model": land_and_run, "ledger": partial(stock_process_seconds, ledger, "--vars", variables)}, rounds
-    )
+    run_ledger = partial(stock_process_seconds, ledger, "run", "--vars", variables)
+    times = in_rounds({"model": land_and_run, "ledger": run_ledger}, rounds)
     pairs = [(one["model"], one["ledger"]) for one in times]
+
+    lake.spark.sql("create database processes")
+    for project, name in ((model, model.name), (ledger, "resequencer__ledger")):
+        (location,) = project.glob(f"spark-warehouse/*.db/{name}")
+        lake.spark.sql(f"create table processes.{name} using delta location '{location}'")
+    _check_against_ledger(lake, f"processes.{model.name}", "processes")
     return Measure(
         "final-process", f"a process over {SMALL:,} new rows on dbt-spark", "the lean ledger", pairs
     )
+
+
+def _check_against_ledger(lake: Lake, model: str, schema: str) -> None:
+    own, other = lake.spark.sql(_VERDICTS % model), lake.spark.sql(LEDGER_VERDICTS.format(schema=schema))
+    if own.isEmpty() or own.count() != other.count() or not own.exceptAll(other).isEmpty():
+        raise SystemExit(f"The ledger disagrees: {own.exceptAll(other).take(3)}")

@@ -45,17 +45,10 @@ def model_seconds(lake: Lake, project: Path) -> float:
     return lake.execution(project.name, "compile", "execute", project=project)
 
 
-def stock_process_seconds(project: Path, *flags: str) -> float:
-    """The seconds of a whole `dbt run` process on stock dbt-spark."""
-    command = [
-        sys.executable,
-        "-m",
-        "dbt.cli.main",
-        "run",
-        "--profiles-dir",
-        str(ROOT / "integration_tests"),
-        *flags,
-    ]
+def stock_process_seconds(project: Path, *arguments: str) -> float:
+    """The seconds of a whole dbt process on stock dbt-spark."""
+    profiles = str(ROOT / "integration_tests")
+    command = [sys.executable, "-m", "dbt.cli.main", *arguments, "--profiles-dir", profiles]
     plain = {name: value for name, value in os.environ.items() if "SPARK" not in name}
     return seconds(partial(subprocess.run, command, cwd=project, env=plain, check=True, capture_output=True))
 
@@ -107,7 +100,7 @@ def whole_process(lake: Lake, rounds: int, baseline: Path) -> Iterator[Measure]:
 
     def run(model: str, checkout: Path | None) -> float:
         project = user_project(lake.home / uuid4().hex / "ten", _TABLE + model, checkout)
-        return stock_process_seconds(project)
+        return stock_process_seconds(project, "run")
 
     sides = {"macro": partial(run, _call(rows), ROOT), "process": partial(run, f"select * from {rows}", None)}
     if baseline != ROOT:
