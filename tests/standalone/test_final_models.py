@@ -126,11 +126,21 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
         user.models(ordered=text)
         assert said in user.refusal("run")
     user.models(ordered=final_config() + model())
-    user.replace("events", COLUMNS.replace("version int", "version bigint"), [(9, 1, "f", 3)])
-    assert "The column version has changed its type to bigint" in user.refusal("run")
+    user.replace("events", COLUMNS.replace("status string", "status int"), [(9, 1, 6, 3)])
+    assert "The column status has changed its type to int" in user.refusal("run")
     user.replace("events", "order_id int, version int, load_id int", [(9, 1, 3)])
     assert "The column status is stored in ordered" in user.refusal("run")
+    wider = COLUMNS.replace(" int", " bigint")
+    user.replace("events", wider, [(2**32 + 9, 1, "f", 3)])
+    assert "overflow" in user.refusal("run").lower()
     assert user.rows("select * from {s}.ordered order by _row_key") == stored
+
+    # Wider numbers that fit continue their sequences. The rows of load 2 are read again, and get no second verdict.
+    user.replace("events", wider, [(7, 2, "d", 2), (9, 2, "e", 2), (9, 1, "f", 3)])
+    user.dbt("run")
+    assert user.rows("select status, release_position from {s}.ordered order by 1") == [
+        ("a", 1), ("b", 3), ("c", None), ("c", None), ("d", 2), ("e", 2), ("f", 1),
+    ]  # fmt: skip
 
 
 def test_incremental_final_verdicts_of_a_cte_a_prefix_and_changed_columns(user):
