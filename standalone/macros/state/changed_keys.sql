@@ -56,7 +56,7 @@
         group by 1
         {%- if previous_run.cursor.has_passed_loads %}
         union all
-        -- One stored key is written again, so that the model keeps the cursor even if no key has changed.
+        -- The stored keys of one slot are written again, so that the model keeps the cursor even if no key has changed.
         select {{ (previous_run.lowest_bucket or 0) % slot_count }} as slot,
             true as has_changed, true as is_forced, false as has_new_truncate
         {%- endif %}

@@ -4,7 +4,7 @@
         So a version has only its version_facts, a hash of its values, and at most one of these:
           kept      the fields of the payload that the row's own version left as they were
           supplies  the fields of the payload for which this earlier version is the newest source
-          payload   all values, if a late change can make them visible
+          payload   all values, if a late change can make them visible. The feed's `diagnostics` come with them
           differs   within a tracked period: the values that differ from those of the next version. `nulls` names the null ones
     -#}
     {%- set kept, supplies = {}, {} -%}

@@ -1,11 +1,12 @@
 {% macro state_query(spec, feed, previous_run, schema) -%}
     {#-
-        latest_state or state_history of a relation, from the input to the result. stored_format.sql has all that a model stores.
+        latest_state or state_history of a relation, from the input to the result. stored_format.sql has the format that a model stores.
           spec          the arguments and the columns (spec.sql)
           feed          how to read the input: plain rows or Debezium's events (feed.sql)
           previous_run  what an incremental model has stored (previous_run.sql)
           schema        how the input's types compare with the stored ones (schema_checks.sql)
         A change is an input row. A version is a distinct change of a key. A state is the key's values as of one version.
+        A bucket is a hash of a key. Only the keys up to `last_bucket` store the truncates for later runs (truncates.sql).
         A lateral subquery changes no rows. It keeps a deep stage within the limit of Spark's analyzer.
         The CTEs begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
     -#}

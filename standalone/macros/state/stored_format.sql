@@ -1,6 +1,7 @@
 {#-
-    Everything that an incremental state table stores: the reserved names, the keys of its JSON, and the texts of its hashes.
+    The format of an incremental state table: the reserved names, the keys of its JSON, and the texts of its hashes.
     Users' tables have these values, so they must not change. tests/standalone/test_stored_format.py pins them.
+    Three stored things are in debezium/: the names of the databases, the ranks of the operations, and the two public diagnostic columns.
     A new key is null in older rows. A new setting enters a hash only if it differs from its default.
 -#}
 
@@ -26,6 +27,7 @@
     {#-
         The facts that `_remembered` has about each version, as {column of unread_changes: stored key}.
         The later stages carry every fact of this list. So a new fact needs only an entry here, and its column in unread_changes.
+        If the feeds do not have the value yet, each of them must supply it, too.
     -#}
     {%- do return({'sort_key': 'place', 'valid_from': 'valid_from', 'origin': 'origin', 'load': 'load', 'schema_hash': 'shape'}) -%}
 {%- endmacro %}
