@@ -220,6 +220,35 @@ def test_the_event_logs_of_quickfix_are_left_out(tmp_path):
     assert propose(tmp_path).landing["options"] == {"pathGlobFilter": "*.messages*"}
 
 
+def test_csv_with_fix_messages_in_a_column_is_no_fix_log(tmp_path):
+    (tmp_path / "a.csv").write_text(CSV.replace("paid", "8=FIX.4.4\x019=5\x0135=0\x0110=163\x01"))
+    proposal = propose(tmp_path, sequence="order_id", number="version")
+    assert (proposal.landing["format"], proposal.columns["sequence_number"]) == ("csv", "version")
+
+
+@pytest.mark.parametrize("start", [b"Log opened\n", b"34=7\x0158=one, two\x0110=000\x01\n"])
+def test_a_fix_log_may_begin_with_other_text(tmp_path, start):
+    (tmp_path / "a.log").write_bytes(start + next(iter(captured_files("fix").values())))
+    assert propose(tmp_path).landing["format"] == "fix"
+
+
+@pytest.mark.parametrize("separator", ["|", "^A"])
+def test_a_fix_log_with_a_printable_separator_is_named(tmp_path, separator):
+    log = next(iter(captured_files("fix").values()))
+    (tmp_path / "a.log").write_bytes(log.replace(b"\x01", separator.encode()))
+    with pytest.raises(ProposalError, match=f"FIX log with .{separator[1:]} in place of SOH"):
+        propose(tmp_path)
+
+
+@pytest.mark.parametrize("text", ["Some notes\n", '{"about": "the feed"}'])
+def test_an_error_says_that_subfolders_were_not_read(tmp_path, text):
+    (tmp_path / "notes").write_text(text)
+    (tmp_path / "feed").mkdir()
+    land_capture(tmp_path / "feed", "hl7")
+    with pytest.raises(ProposalError, match="Files in subfolders were not read"):
+        propose(tmp_path)
+
+
 def test_a_counter_of_16_bits_that_wraps(tmp_path):
     assert (
         propose(land_capture(tmp_path, "rtp")).ruleset.items() >= {"wrap_at": 65536, "start": "auto"}.items()

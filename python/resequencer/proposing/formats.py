@@ -8,6 +8,7 @@ from contextlib import suppress
 from itertools import islice
 from pathlib import Path
 
+from resequencer.proposing.header import header_names
 from resequencer.proposing.model import ProposalError
 from resequencer.reading.archives import texts_of
 from resequencer.reading.content import BrokenFileError, File
@@ -19,6 +20,7 @@ FORMATS = ("json", "csv", "parquet", "avro", "delta", *PROTOCOLS)
 _SIDE_FILE = re.compile(r"(?i)(?:readme|licen[cs]e|manifest|metadata)\b|.*\.(?:md|pdf|md5|sha256)$")
 _MAGIC = {b"PAR1": "parquet", b"Obj\x01": "avro"}
 _JSON_START = re.compile(r'\s*(?:null\s*)*(?:\{\s*["}]|\[\s*(?:[{\]]|null))')
+_PRINTED_FIX = re.compile(r"[^\r\n]*?8=FIXT?[.]\d[.]\d(\||\^A)9=\d")
 
 
 def member_filter(file: File) -> str | None:
@@ -60,7 +62,18 @@ def _format(file: File, options: Mapping[str, str]) -> str | None:
         return None
     if HEADER.match(text.lstrip()):
         return "hl7"
-    if not _JSON_START.match(text) and START.search(text):
+    if _JSON_START.match(text):
+        return "json"
+    if START.search(text) and not _has_csv_header(text):
         return "fix"
+    if printed := _PRINTED_FIX.match(text):
+        raise BrokenFileError(
+            f"it is a FIX log with {printed[1]} in place of SOH. Fix: restore SOH, or use the engine's log"
+        )
     is_named_json = re.search(r"\.(?:nd)?jsonl?\b", (member or file.path.name).lower())
-    return "json" if _JSON_START.match(text) or (is_named_json and "{" in text) else "csv"
+    return "json" if is_named_json and "{" in text else "csv"
+
+
+def _has_csv_header(text: str) -> bool:
+    """A CSV file may have FIX messages in a column."""
+    return "\x01" not in text.splitlines()[0] and len(header_names(text)) > 1

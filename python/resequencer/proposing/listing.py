@@ -6,6 +6,7 @@ import os
 import re
 from collections import deque
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
@@ -68,6 +69,19 @@ def listing_among(visible: list[File], path: Path, metadata: Sequence[File]) -> 
     depth = 1 if any(names and "=" in names[0] for names in folders.values()) else None
     read = [file for file, names in folders.items() if not names or "=" in "".join(names[:depth])]
     return Listing(read, has_unread=len(read) < len(found)) if read else Listing(found, is_recursive=True)
+
+
+@contextmanager
+def explaining_unread_files(listing: Listing) -> Iterator[None]:
+    """Add to an error that the messages may be in a subfolder."""
+    try:
+        yield
+    except ProposalError as error:
+        if not listing.has_unread:
+            raise
+        raise ProposalError(
+            f"{error} Files in subfolders were not read. If the messages are in a subfolder, give its path."
+        ) from error
 
 
 def _visible_files(root: Path) -> Iterator[Path]:

@@ -10,7 +10,7 @@ from resequencer.proposing.bucket import bucket_listing
 from resequencer.proposing.contents import add_body, message_id_of
 from resequencer.proposing.fields import MOST, Field, fields_of
 from resequencer.proposing.formats import FORMATS, format_of, member_filter
-from resequencer.proposing.listing import listing_of
+from resequencer.proposing.listing import Listing, explaining_unread_files, listing_of
 from resequencer.proposing.model import Proposal, ProposalError
 from resequencer.proposing.numbering import COUNTER_SIZE, Numbering, numbering_of
 from resequencer.proposing.protocols import MESSAGE_LOGS, with_recipe, without_event_logs
@@ -34,10 +34,26 @@ def propose(
     Raises:
         ProposalError: the files cannot be read, or a field is wrong or cannot be identified.
     """
+    if format not in (None, *FORMATS):
+        raise ProposalError(f"--format must be one of {', '.join(FORMATS)}.")
+    in_bucket = re.match(r"s3a?:/(/.*)", str(path))
     try:
-        proposal, sample = _sampled(str(path), format)
+        root = Path(in_bucket[1]) if in_bucket else _absolute(Path(path).expanduser())
+        listing = bucket_listing(root) if in_bucket else listing_of(root)
+        if format and (format == "delta") != bool(listing.table):
+            raise ProposalError(
+                f"{path} is {'a' if listing.table else 'not a'} Delta table. Remove --format."
+            )
+        with explaining_unread_files(listing):
+            proposal, sample = _sampled(listing, "s3a:/" if in_bucket else "", root, format)
+            return _with_fields(proposal, sample, sequence, number, arrived_at)
     except (OSError, StorageError) as error:
         raise ProposalError(f"{path} cannot be read: {error}") from error
+
+
+def _with_fields(
+    proposal: Proposal, sample: Sample, sequence: str | None, number: str | None, arrived_at: str | None
+) -> Proposal:
     if proposal.landing["format"] in PROTOCOLS:
         return with_recipe(proposal, has_flags=(sequence, number, arrived_at) != (None, None, None))
     fields, count = fields_of(sample.records), len(sample.records)
@@ -62,20 +78,13 @@ def _absolute(path: Path) -> Path:
     return path.resolve() if path.name in ("", "..") else path.parent.resolve() / path.name
 
 
-def _sampled(place: str, format: str | None) -> tuple[Proposal, Sample]:
-    if format not in (None, *FORMATS):
-        raise ProposalError(f"--format must be one of {', '.join(FORMATS)}.")
-    in_bucket = re.match(r"s3a?:/(/.*)", place)
-    path = Path(in_bucket[1]) if in_bucket else _absolute(Path(place).expanduser())
-    listing = bucket_listing(path) if in_bucket else listing_of(path)
+def _sampled(listing: Listing, scheme: str, path: Path, format: str | None) -> tuple[Proposal, Sample]:
     logs = without_event_logs(listing.files)
     files = (logs or listing.files)[:MAX_FILES]
-    if format and (format == "delta") != bool(listing.table):
-        raise ProposalError(f"{place} is {'a' if listing.table else 'not a'} Delta table. Remove --format.")
     members = member_filter(files[0])
     options = {"memberglobfilter": members} if members else {}
     format = "delta" if listing.table else format or format_of(files, options)
-    proposal = Proposal({"format": format, "path": ("s3a:/" if in_bucket else "") + literal_glob(path)})
+    proposal = Proposal({"format": format, "path": scheme + literal_glob(path)})
     say = proposal.reasons.append
     if listing.is_recursive:
         proposal.landing["options"] = {"recursiveFileLookup": True}
