@@ -226,7 +226,7 @@ def test_csv_with_fix_messages_in_a_column_is_no_fix_log(tmp_path):
     assert (proposal.landing["format"], proposal.columns["sequence_number"]) == ("csv", "version")
 
 
-@pytest.mark.parametrize("start", [b"Log opened\n", b"34=7\x0158=one, two\x0110=000\x01\n"])
+@pytest.mark.parametrize("start", [b"Log opened\n", b"\n34=7\x0158=one, two\x0110=000\x01\n"])
 def test_a_fix_log_may_begin_with_other_text(tmp_path, start):
     (tmp_path / "a.log").write_bytes(start + next(iter(captured_files("fix").values())))
     assert propose(tmp_path).landing["format"] == "fix"
@@ -235,7 +235,7 @@ def test_a_fix_log_may_begin_with_other_text(tmp_path, start):
 @pytest.mark.parametrize("separator", ["|", "^A"])
 def test_a_fix_log_with_a_printable_separator_is_named(tmp_path, separator):
     log = next(iter(captured_files("fix").values()))
-    (tmp_path / "a.log").write_bytes(log.replace(b"\x01", separator.encode()))
+    (tmp_path / "a.log").write_bytes(b"\n" + log.replace(b"\x01", separator.encode()))
     with pytest.raises(ProposalError, match=f"FIX log with .{separator[1:]} in place of SOH"):
         propose(tmp_path)
 

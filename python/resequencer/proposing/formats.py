@@ -58,9 +58,10 @@ def _format(file: File, options: Mapping[str, str]) -> str | None:
         raise BrokenFileError("only Spark reads its compression. Call init on an unpacked sample")
     starts = ((member, next(chunks, "")) for member, chunks in texts_of(file, Settings("text", options)))
     member, text = next(starts, ("", ""))
-    if not text.strip():
+    text = text.lstrip()
+    if not text:
         return None
-    if HEADER.match(text.lstrip()):
+    if HEADER.match(text):
         return "hl7"
     if _JSON_START.match(text):
         return "json"
