@@ -104,6 +104,14 @@ def read_recipe(path: Path) -> Recipe:
     )
 
 
+def pitfall(page: str, *phrases: str) -> str:
+    """The first pitfall of a recipe that has all these phrases."""
+    pitfalls = (FOLDER / f"{page}.md").read_text(encoding="utf-8").partition("## Pitfalls")[2].split("\n- ")
+    found = [text for text in pitfalls if all(phrase in text for phrase in phrases)]
+    assert found, f"{page}.md has no pitfall with {phrases}"
+    return found[0]
+
+
 def as_landed(text: str) -> str:
     """Converts a block to the contents of its file."""
     if CONTROL.search(text):

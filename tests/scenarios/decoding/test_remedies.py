@@ -1,8 +1,7 @@
 """The changes of a ruleset that the recipes offer under Pitfalls. Each is read from its page."""
 
 import yaml
-from tests.support.manual import read
-from tests.support.recipes import FOLDER, read_recipe
+from tests.support.recipes import FOLDER, pitfall, read_recipe
 from tests.support.scenario import Scenario, message, messages
 
 HOUR = 3600
@@ -10,8 +9,7 @@ HOUR = 3600
 
 def ruleset(page, remedy="", place=0, without=()):
     """The page's ruleset with a remedy that the page offers. The remedy may remove fields."""
-    pitfalls = read(f"docs/recipes/{page}.md").partition("## Pitfalls")[2]
-    assert all(f"`{offered}`" in pitfalls for offered in (remedy, *without) if offered)
+    pitfall(page, *(f"`{offered}`" for offered in (remedy, *without) if offered))
     given = read_recipe(FOLDER / f"{page}.md").variables["rulesets"][place]
     fields = {name: value for name, value in given.items() if name not in ("name", "match", *without)}
     return {"r": fields | yaml.safe_load(f"{{{remedy}}}")}
@@ -91,10 +89,11 @@ def test_a_meter_restarts_at_a_lower_or_a_higher_number(seen):
 
 
 @Scenario(
-    ruleset("lorawan", "restart: {silence: 2h}"), counted((7, 1), (8, HOUR), (0, 4 * HOUR), (1, 5 * HOUR))
+    ruleset("lorawan", "restart: {backward: 100, forward: 20000, silence: 2h}"),
+    counted((7, 1), (8, HOUR), (0, 4 * HOUR), (500, 5 * HOUR), (0, 5.5 * HOUR), (1, 6 * HOUR)),
 )
-def test_a_pause_reveals_a_session_that_had_not_counted_to_100(seen):
-    assert as_sent(seen) == [(1, 7), (1, 8), (2, 0), (2, 1)]
+def test_a_pause_or_a_jump_back_reveals_a_session(seen):
+    assert as_sent(seen) == [(1, 7), (1, 8), (2, 0), (2, 500), (3, 0), (3, 1)]
 
 
 @Scenario(
@@ -121,20 +120,61 @@ def test_a_jump_of_a_vehicle_is_a_gap_unless_it_goes_back_by_little(seen):
 
 @Scenario(
     ruleset("mavlink", "restart: {forward: 50, backward: 5}, max_gap: 50"),
-    counted((10, 1), (90, 2), (11, 3), (100, 4), (101, 4.1)),
+    counted((10, 1), (90, 2), (11, 3), (200, 3.5), (100, 4), (101, 4.1)),
 )
 def test_a_jump_of_a_vehicle_counts_only_with_its_successor(seen):
     assert as_sent(seen) == [(1, 10), (1, 11), (2, 100), (2, 101)]
-    assert seen.reasons("bypass") == {"at-2": "too_far_ahead"}
+    assert seen.reasons("bypass") == {"at-2": "too_far_ahead", "at-3.5": "late"}
 
 
 @Scenario(
     ruleset("redundant-feeds", "restart: {backward: 1000, forward: 1000}"),
-    messages((5000, 1), (5000, 1.1), (1, 7), (1, 7.1), (2, 8), (2, 8.1)),
+    [
+        message(number, sent + lag, message_id=f"{number}/{sent}")
+        for number, sent in [(1, 1), (1000, 2), (1002, 3), (1, 7), (2, 8)]
+        for lag in (0, 0.1)
+    ],
 )
 def test_a_standby_starts_again_at_1_on_both_lines(seen):
-    assert as_sent(seen) == [(1, 5000), (2, 1), (2, 2)]
-    assert seen.rows("bypass", "reason") == 3 * [("duplicate",)]
+    assert as_sent(seen) == [(1, 1), (1, 1000), (1, 1002), (2, 1), (2, 2)]
+    assert seen.rows("bypass", "reason") == 5 * [("duplicate",)]
+
+
+@Scenario(
+    ruleset("protobuf", "reopen: true"),
+    [*counted((0, 1)), message(1, 2, is_last=True), *counted((1, 8), (0, 9))],
+)
+def test_a_device_sends_a_second_series(seen):
+    assert as_sent(seen) == [(1, 0), (1, 1), (2, 0), (2, 1)]
+
+
+@Scenario(ruleset("restarts"), [message(1, 1, is_last=True), *counted((1, 2), (2, 3))])
+def test_a_last_reading_ends_an_epoch_without_a_pause(seen):
+    assert as_sent(seen) == [(1, 1), (2, 1), (2, 2)]
+
+
+def updates(*arrivals):
+    """Updates of OKX by previous id, id and second. The first is a snapshot."""
+    return [
+        message(number, second, properties={"restarts": "true"} if before < 0 else {"previous": str(before)})
+        for before, number, second in arrivals
+    ]
+
+
+@Scenario(ruleset("okx"), updates((-1, 5_000_000, 1), (4, 9, 2), (9, 16, 3)))
+def test_a_book_restarts_although_the_declaration_is_lost(seen):
+    assert as_sent(seen) == [(1, 5_000_000), (2, 9), (2, 16)]
+
+
+@Scenario(
+    ruleset("order-books", "restart: {backward: 1000000}"),
+    [
+        message(first, second, properties={"last": str(first + 2)})
+        for first, second in [(5_000_000, 1), (1, 2), (4, 3)]
+    ],
+)
+def test_an_exchange_starts_its_ranges_again(seen):
+    assert as_sent(seen) == [(1, 5_000_000), (2, 1), (2, 4)]
 
 
 @Scenario(ruleset("cloudevents", "key_type: string"), messages(("b", 1), ("a", 2)))
@@ -155,7 +195,7 @@ def test_references_with_a_date_and_time_are_sorted(seen):
     assert seen.released(column="sort_key") == [("2601050905", 4 * HOUR + 1), ("2601050909", 4 * HOUR + 1)]
 
 
-RUNNING = ("cloudevents", "protobuf", "edi-edifact", "kafka")
+RUNNING = ("cloudevents", "protobuf", "edi-edifact", "kafka", "restarts")
 
 
 @Scenario(
