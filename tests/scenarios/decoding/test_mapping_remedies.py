@@ -51,8 +51,7 @@ def test_a_new_topic_and_a_recreated_key_are_read_through_a_view_without_tombsto
     prepare(project, recipe)
     table = project.variables["arrivals_relation"]
     project.query(f"create view {table}_values as select * from {table} where value is not null")
-    (columns,) = offered("kafka", "recreated topic", "resequencer__arrivals_cursor_by").values()
-    project.variables |= {"arrivals_relation": f"{table}_values", "arrivals_cursor_by": columns}
+    project.variables["arrivals_relation"] = f"{table}_values"
     project.variables["columns"] |= offered("kafka", "versions start again", "sequence_id")
     project.run_for("released", "failure", as_of=recipe.as_of)
 

@@ -7,9 +7,9 @@ from tests.support.scenario import Scenario, message, messages
 HOUR = 3600
 
 
-def ruleset(page, remedy="", place=0, without=()):
+def ruleset(page, remedy="", place=0, without=(), about=""):
     """The page's ruleset with a remedy that the page offers. The remedy may remove fields."""
-    pitfall(page, *(f"`{offered}`" for offered in (remedy, *without) if offered))
+    pitfall(page, about, *(f"`{offered}`" for offered in (remedy, *without) if offered))
     given = read_recipe(FOLDER / f"{page}.md").variables["rulesets"][place]
     fields = {name: value for name, value in given.items() if name not in ("name", "match", *without)}
     return {"r": fields | yaml.safe_load(f"{{{remedy}}}")}
@@ -60,9 +60,13 @@ def test_a_sender_restarts(seen):
     )
 
 
-@Scenario(ruleset("edi-x12", "restart: {backward: 10, forward: 1000}"), messages((4711, 1), (1, 9 * HOUR), (2, 10 * HOUR)))  # fmt: skip
+@Scenario(
+    ruleset("edi-x12", "restart: {backward: 10, forward: 1000}, max_gap: 1000"),
+    messages((4711, 1), (9000, 5 * HOUR), (4712, 10 * HOUR), (1, 11 * HOUR), (2, 12 * HOUR)),
+)
 def test_a_partner_restarts_a_counter_that_wraps(seen):
-    assert by_epoch(seen) == [(1, 4711), (2, 1), (2, 2)]
+    assert by_epoch(seen) == [(1, 4711), (1, 4712), (2, 1), (2, 2)]
+    assert seen.reasons("bypass") == {"s-9000": "too_far_ahead"}
 
 
 def counted(*arrivals):
@@ -81,11 +85,34 @@ def test_a_meter_restarts_without_a_pause(seen):
 
 
 @Scenario(
-    ruleset("restarts", "restart: {backward: 100, forward: 20000}"),
-    counted((1, 1), (500, 2), (1, 60), (2, 61), (30000, 62), (30001, 63)),
+    ruleset(
+        "restarts",
+        "restart: {backward: 100, forward: 20000}, max_gap: 20000",
+        without=["expire_after", "reopen"],
+    ),
+    counted(
+        (1, 1), (40000, 2), (500, HOUR), (1, 2 * HOUR), (2, 3 * HOUR), (30000, 4 * HOUR), (30001, 5 * HOUR)
+    ),
 )
-def test_a_meter_restarts_at_a_lower_or_a_higher_number(seen):
+def test_a_meter_with_long_pauses_restarts_at_a_lower_or_a_higher_number(seen):
     assert as_sent(seen) == [(1, 1), (1, 500), (2, 1), (2, 2), (3, 30000), (3, 30001)]
+    assert seen.reasons("bypass") == {"at-2": "too_far_ahead"}
+
+
+def twice(*arrivals):
+    """Two copies of each message. The id has the sender's time."""
+    return [
+        message(number, sent + lag, message_id=f"{number}/{sent}")
+        for number, sent in arrivals
+        for lag in (0, 0.1)
+    ]
+
+
+@Scenario(
+    ruleset("restarts", "restart: {backward: 10}, unique_ids: 1h"), twice((1, 1), (50, 2), (1, 60), (2, 61))
+)
+def test_a_meter_that_sends_copies_restarts(seen):
+    assert as_sent(seen) == [(1, 1), (1, 50), (2, 1), (2, 2)]
 
 
 @Scenario(
@@ -129,11 +156,7 @@ def test_a_jump_of_a_vehicle_counts_only_with_its_successor(seen):
 
 @Scenario(
     ruleset("redundant-feeds", "restart: {backward: 1000, forward: 1000}"),
-    [
-        message(number, sent + lag, message_id=f"{number}/{sent}")
-        for number, sent in [(1, 1), (1000, 2), (1002, 3), (1, 7), (2, 8)]
-        for lag in (0, 0.1)
-    ],
+    twice((1, 1), (1000, 2), (1002, 3), (1, 7), (2, 8)),
 )
 def test_a_standby_starts_again_at_1_on_both_lines(seen):
     assert as_sent(seen) == [(1, 1), (1, 1000), (1, 1002), (2, 1), (2, 2)]
@@ -141,11 +164,12 @@ def test_a_standby_starts_again_at_1_on_both_lines(seen):
 
 
 @Scenario(
-    ruleset("protobuf", "reopen: true"),
-    [*counted((0, 1)), message(1, 2, is_last=True), *counted((1, 8), (0, 9))],
+    ruleset("protobuf", "reopen: true, reopen_after: 30s"),
+    [*counted((0, 1)), message(1, 2, is_last=True), *counted((1, 3), (1, 60), (0, 61))],
 )
 def test_a_device_sends_a_second_series(seen):
     assert as_sent(seen) == [(1, 0), (1, 1), (2, 0), (2, 1)]
+    assert seen.reasons("bypass") == {"at-3": "duplicate"}
 
 
 @Scenario(ruleset("restarts"), [message(1, 1, is_last=True), *counted((1, 2), (2, 3))])
@@ -182,7 +206,7 @@ def test_a_sequence_of_texts_is_sorted(seen):
     assert seen.released(column="sort_key") == [("a", 61), ("b", 61)]
 
 
-@Scenario(ruleset("order-books", without=["span_to"]), messages((7, 1), (9, 2), (8, 2.1)))
+@Scenario(ruleset("order-books", without=["span_to"], about="one by one"), messages((7, 1), (9, 2), (8, 2.1)))
 def test_a_book_is_numbered_one_by_one(seen):
     assert seen.released() == [(7, 1.2), (8, 2.1), (9, 2.1)]
 
