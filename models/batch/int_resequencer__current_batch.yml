@@ -25,9 +25,16 @@ models:
 unit_tests:
   - name: int_resequencer__current_batch__this_run
     model: int_resequencer__current_batch
-    config: {enabled: "{{ project_name == 'resequencer' and var('resequencer__subscriptions') is none }}"}
+    # A table is read in place, without the input resequencer__arrivals.
+    config: {enabled: "{{ project_name == 'resequencer' and var('resequencer__subscriptions') is none and var('resequencer__arrivals_cursor') is none }}"}
     description: Unknown values are null.
     overrides:
+      vars:
+        resequencer__actions: null
+        resequencer__deliveries: null
+        resequencer__policies: []
+        resequencer__ruleset_defaults: null
+        resequencer__rulesets: null
       macros:
         current_batch:
           {number: 7, clock_us: 100, previous: 6, previous_clock_us: 50, arrivals_from: 3, arrivals_to: 4, inputs_from: null, inputs_to: null, begins_anew: false,

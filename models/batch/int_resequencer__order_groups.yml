@@ -91,6 +91,7 @@ unit_tests:
         current_batch: {}
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: waits}
           - {name: bakes, order_group: waits_too, bake_time: 2s, start: auto}

@@ -46,6 +46,7 @@ unit_tests:
       vars:
         resequencer__policies: []
         resequencer__deliveries: {format: json, path: deliveries}
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: orders, match: {properties: [{rule: a}]}, bake_time: 1s, on_gap: stand_in, delivery: acknowledged, max_attempts: 2}
     given:

@@ -10,6 +10,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: plain, session_size: 10}
           - {name: tens, start: 10, step: 10, session_size: 5}
@@ -84,6 +85,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: up, session_size: 10}, {name: down, order: descending, start: 100, session_size: 10}]
         resequencer__producer: upper(properties['from'])
     given:
@@ -167,6 +169,7 @@ unit_tests:
           as outcomes (message_id, outcome, at)
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: up}, {name: down, order: descending, start: 100}]
         resequencer__resend: {chunk: 10, attempts: 2, wait: 10s, factor: 3, most: 4}
     given:
@@ -299,6 +302,7 @@ unit_tests:
         resend_outcomes_relation: select cast(null as string) as message_id, cast(null as string) as outcome, cast(null as timestamp) as at where false
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: up}]
         resequencer__resend: {}
     given:

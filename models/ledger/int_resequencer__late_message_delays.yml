@@ -28,6 +28,11 @@ unit_tests:
       released nothing. by_itself: the last flag of the late message releases the sequence just before it. behind_last: the held
       message turns out to be above the last number. on_time: no message is late, so there are no rows. twice: two identical table
       rows give one row.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__ruleset_defaults: null
+        resequencer__rulesets: null
     given:
       - input: ref('int_resequencer__verdicts_with_gaps')
         format: sql

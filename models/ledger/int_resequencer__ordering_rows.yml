@@ -40,6 +40,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders, bake_time: 5s, on_gap: stand_in, stand_in: {body: '##sequence_number## of ##sequence_id## is lost', properties: {kind: stand_in}}}]
     given:
       - input: ref('int_resequencer__current_batch')

@@ -20,6 +20,11 @@ unit_tests:
     description: >
       The clock is 100. A message is held because its bake time is running, a lower number is missing, an overdue gap waits for a
       decision, or it is ready and waits for a tick. Each failure gets its detail.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__ruleset_defaults: null
+        resequencer__rulesets: null
     given:
       - input: ref('int_resequencer__current_batch')
         format: sql

@@ -40,6 +40,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: tens, start: 10, step: 10}, {name: readings, key_type: long, bake_time: 10s}]
     given:
       - input: ref('int_resequencer__current_batch')

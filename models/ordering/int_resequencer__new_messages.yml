@@ -24,7 +24,13 @@ unit_tests:
           {number: 7, clock_us: 100, previous: 6, previous_clock_us: 50, arrivals_from: 16777216, arrivals_to: 33554432, inputs_from: null, inputs_to: null,
           begins_anew: false, is_idle: false, is_rebuild: false, has_closed: false}
       vars:
+        resequencer__arrivals_cursor: null
+        resequencer__arrivals_cursor_by: null
+        resequencer__arrivals_lookback: null
+        resequencer__arrivals_relation: null
+        resequencer__landing: {format: json, path: seeds/landing}
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
     given:
       - input: ref('int_resequencer__current_batch')
@@ -69,7 +75,13 @@ unit_tests:
               from values (6, null, 10, null), (7, 10, 20, 50) as batches (number, from, to, clock)
           )
       vars:
+        resequencer__arrivals_cursor: null
+        resequencer__arrivals_cursor_by: null
+        resequencer__arrivals_lookback: null
+        resequencer__arrivals_relation: null
+        resequencer__landing: {format: json, path: seeds/landing}
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
     given:
       - input: ref('int_resequencer__current_batch')
@@ -105,7 +117,13 @@ unit_tests:
           {number: 7, clock_us: 100, previous: 6, previous_clock_us: 50, arrivals_from: 10, arrivals_to: 20, inputs_from: null, inputs_to: null,
           begins_anew: false, is_idle: false, is_rebuild: false, has_closed: false}
       vars:
+        resequencer__arrivals_cursor: null
+        resequencer__arrivals_cursor_by: null
+        resequencer__arrivals_lookback: null
+        resequencer__arrivals_relation: null
+        resequencer__landing: {format: json, path: seeds/landing}
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders, max_ahead: 1ms}, {name: any}]
     given:
       - input: ref('int_resequencer__current_batch')

@@ -51,6 +51,7 @@ unit_tests:
         format_values: {body: url_decode(body)}
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: all, format: [{field: body, template: '##body##'}]}]
     given:
       - input: ref('resequencer__ledger')

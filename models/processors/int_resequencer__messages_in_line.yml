@@ -58,6 +58,7 @@ unit_tests:
       vars:
         resequencer__policies: []
         resequencer__deliveries: {format: json, path: deliveries}
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: orders, match: {properties: [{rule: a}]}, delivery: acknowledged}
           - {name: lenient, match: {properties: [{rule: b}]}, on_failure: dead_letter, max_attempts: 2}
@@ -116,6 +117,7 @@ unit_tests:
       vars:
         resequencer__policies: []
         resequencer__deliveries: {format: json, path: deliveries}
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
     given:
       - input: ref('resequencer__ledger')

@@ -11,6 +11,7 @@ unit_tests:
       vars:
         resequencer__forwarding: null
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: urgent, match: {body: [[urgent, '!$'], ['^asap']]}}
           - name: orders
@@ -138,6 +139,7 @@ unit_tests:
       vars:
         resequencer__forwarding: null
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: integer, match: {properties: [{type: '^integer$'}]}, key_type: integer}
           - {name: double, match: {properties: [{type: '^double$'}]}, key_type: double}
@@ -314,6 +316,8 @@ unit_tests:
       them all. The detail of a record that lacks one field names that field.
     overrides:
       vars:
+        resequencer__ruleset_defaults: null
+        resequencer__rulesets: null
         resequencer__forwarding: null
         resequencer__policies: []
         resequencer__columns: {message_type: kind}
@@ -353,8 +357,10 @@ unit_tests:
       not a number.
     overrides:
       vars:
+        resequencer__columns: {}
         resequencer__forwarding: null
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: pairs, group_by: '##sequence_id##/##y##', key: ['##x##', '##sequence_number##'], key_substitution: ['s/^FY//', 's/^none$//'], wrap_at: 10000, wrap_to: 1, start: 1}
     given:

@@ -1,7 +1,8 @@
 unit_tests:
   - name: stg_resequencer__records__reads_records
     model: stg_resequencer__records
-    config: {enabled: "{{ project_name == 'resequencer' and var('resequencer__subscriptions') is none }}"}
+    # A table is read in place, without the input resequencer__arrivals.
+    config: {enabled: "{{ project_name == 'resequencer' and var('resequencer__subscriptions') is none and var('resequencer__arrivals_cursor') is none }}"}
     description: >
       Decodes times with a zone, without one (UTC) and as a date, and rejects invalid times. Reads 64-bit integers, also when
       written as 12.0. A missing message_id becomes a hash of record, intake and place. A line must hold exactly one JSON object.

@@ -18,8 +18,8 @@ def unit_tests() -> Iterator[tuple[str, dict[str, Any]]]:
             yield test["name"], (test.get("overrides") or {}).get("vars") or {}
 
 
-def test_a_unit_test_that_overrides_rulesets_also_overrides_policies() -> None:
-    """A project's policies refer to its own rulesets.
+def test_a_unit_test_that_overrides_rulesets_also_overrides_policies_and_defaults() -> None:
+    """A project's policies and defaults fit its own rulesets.
 
     With other rulesets they are rejected, and the unit test fails.
     """
@@ -28,6 +28,7 @@ def test_a_unit_test_that_overrides_rulesets_also_overrides_policies() -> None:
     wrong = [
         name
         for name, given in settings.items()
-        if "resequencer__rulesets" in given and "resequencer__policies" not in given
+        if "resequencer__rulesets" in given
+        and not {"resequencer__policies", "resequencer__ruleset_defaults"} <= given.keys()
     ]
     assert wrong == []

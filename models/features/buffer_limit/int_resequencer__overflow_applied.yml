@@ -33,6 +33,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: releases, session_size: 2}]
     given:
       - input: ref('int_resequencer__current_batch')

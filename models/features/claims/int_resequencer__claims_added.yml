@@ -16,6 +16,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: offers, key_type: long, bake_time: 10s}, {name: taken, order_group: offers, type: claim, key_type: long, bake_time: 10s}]
     given:
       - input: ref('int_resequencer__current_batch')

@@ -39,6 +39,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
     given:
       - input: ref('int_resequencer__sequence_ends')

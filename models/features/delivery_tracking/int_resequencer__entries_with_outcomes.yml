@@ -70,6 +70,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders, expire_after: 1h}]
     given:
       - input: ref('int_resequencer__order_groups')
@@ -141,6 +142,11 @@ unit_tests:
     description: >
       terminate and close end an epoch. The reset at 40 does too, because it opened another epoch. The reset at 30 opened none,
       because no sequence of its ruleset can begin at its number.
+    overrides:
+      vars:
+        resequencer__policies: []
+        resequencer__ruleset_defaults: null
+        resequencer__rulesets: null
     given:
       - input: ref('int_resequencer__order_groups')
         format: sql

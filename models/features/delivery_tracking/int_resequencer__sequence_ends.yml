@@ -35,6 +35,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders, reopen: true}]
     given:
       - input: ref('int_resequencer__send_times')

@@ -43,6 +43,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders, expire_after: 1h}]
     given:
       - input: ref('int_resequencer__current_batch')

@@ -27,6 +27,7 @@ unit_tests:
       macros: {has_action: true}
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
         resequencer__actions: {format: json, path: /nowhere}
     given:

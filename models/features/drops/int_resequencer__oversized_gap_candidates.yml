@@ -22,6 +22,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: stands_in, bake_time: 10s, on_gap: stand_in, max_stand_ins: 2}]
     given:
       - input: ref('int_resequencer__order_groups')

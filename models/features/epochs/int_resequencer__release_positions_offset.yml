@@ -20,6 +20,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: reopens, reopen: true}]
     given:
       - input: ref('int_resequencer__entries_release_times')

@@ -30,6 +30,7 @@ unit_tests:
         resequencer__policies: []
         resequencer__deliveries: {format: json, path: deliveries}
         resequencer__actions: {format: json, path: actions}
+        resequencer__ruleset_defaults: null
         resequencer__rulesets:
           - {name: waits, reopen: true, expire_after: 1s}
     given:

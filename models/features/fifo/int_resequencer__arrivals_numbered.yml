@@ -21,6 +21,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: fifo, key_type: arrival}, {name: keyed, match: {body: [[x]]}}]
     given:
       - input: ref('int_resequencer__order_groups')

@@ -16,6 +16,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: ticks, heartbeat: 10s}]
     given:
       - input: ref('int_resequencer__order_groups')

@@ -24,6 +24,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: parts, hold: whole_sequence, partial_after: 10s}]
     given:
       - input: ref('int_resequencer__current_batch')

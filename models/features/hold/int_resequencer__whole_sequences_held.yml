@@ -32,6 +32,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: whole, hold: whole_sequence}]
     given:
       - input: ref('int_resequencer__order_groups')

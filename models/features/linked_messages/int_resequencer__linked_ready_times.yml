@@ -32,6 +32,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: linked, span_to: "##to##"}]
     given:
       - input: ref('int_resequencer__current_batch')

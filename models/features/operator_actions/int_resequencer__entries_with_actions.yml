@@ -31,6 +31,7 @@ unit_tests:
           is_idle: false, is_rebuild: false, has_closed: false}
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
         resequencer__actions: {relation: actions}
     given:

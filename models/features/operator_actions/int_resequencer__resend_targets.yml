@@ -53,6 +53,7 @@ unit_tests:
           )
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
         resequencer__deliveries: {relation: deliveries}
         resequencer__actions: {relation: actions}

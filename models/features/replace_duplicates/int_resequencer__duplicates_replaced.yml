@@ -22,6 +22,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: replaces, duplicates: replace}]
     given:
       - input: ref('int_resequencer__order_groups')

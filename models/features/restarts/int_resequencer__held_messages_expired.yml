@@ -19,6 +19,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: restarts, hold: whole_sequence, restart: {repeat: true}}]
     given:
       - input: ref('int_resequencer__entries_release_times')

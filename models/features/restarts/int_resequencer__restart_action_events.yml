@@ -20,6 +20,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: restarts, restart: {forward: 5}, expire_after: 1s}]
     given:
       - input: ref('int_resequencer__activity_events')

@@ -29,6 +29,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: restarts, restart: {forward: 5}}]
     given:
       - input: ref('int_resequencer__order_groups')

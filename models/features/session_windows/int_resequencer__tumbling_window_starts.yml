@@ -22,6 +22,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: tumbling, session_timeout: 10s, session_window: tumbling}]
     given:
       - input: ref('int_resequencer__order_groups')

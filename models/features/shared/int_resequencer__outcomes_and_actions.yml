@@ -67,7 +67,13 @@ unit_tests:
                   as ledger (place, kind, at, record, disposition, batch_group)
           )
       vars:
+        resequencer__actions: null
+        resequencer__deliveries: null
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
+        resequencer__rulesets: null
+        resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
     given:
       - input: ref('int_resequencer__current_batch')

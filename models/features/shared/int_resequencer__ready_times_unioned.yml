@@ -28,6 +28,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}, {name: readings, key_type: long, bake_time: 10s}]
     given:
       - input: ref('int_resequencer__entries_ready_times')

@@ -23,6 +23,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: readings, key_type: long, bake_time: 10s}]
     given:
       - input: ref('int_resequencer__verdicts_with_gaps')

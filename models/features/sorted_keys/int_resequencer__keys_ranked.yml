@@ -23,6 +23,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: words, key_type: string, bake_time: 10s}]
     given:
       - input: ref('int_resequencer__order_groups')

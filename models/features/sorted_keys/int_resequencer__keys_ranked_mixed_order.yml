@@ -23,6 +23,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: up_down, key: ['##a##', '##b##'], key_type: long, bake_time: 10s, order: [ascending, descending]}]
     given:
       - input: ref('int_resequencer__order_groups')

@@ -31,6 +31,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: stands_in, bake_time: 10s, on_gap: stand_in, max_stand_ins: 2}]
     given:
       - input: ref('int_resequencer__current_batch')

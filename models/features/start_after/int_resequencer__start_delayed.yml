@@ -24,6 +24,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: waits, start: auto, start_after: 10s}]
     given:
       - input: ref('int_resequencer__order_groups')

@@ -20,6 +20,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: unique, unique_ids: 10ms}]
       macros:
         ledger_relation: >

@@ -23,6 +23,7 @@ unit_tests:
     overrides:
       vars:
         resequencer__policies: []
+        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: wraps, start: 0, wrap_at: 16}]
     given:
       - input: ref('int_resequencer__order_groups')
