@@ -101,3 +101,13 @@ def test_a_batch_of_cloudevents_gives_the_verdicts_of_its_events(project):
     prepare(project, recipe)
     run(project, recipe)
     assert in_any_order(outcome(project, list(recipe.rows[0]))) == in_any_order(recipe.rows)
+
+
+def test_references_with_a_hyphen_between_date_and_time_are_read_whole(project):
+    recipe = read_recipe(FOLDER / "edi-edifact.md")
+    recipe.files = {name: text.replace("R0000000", "260105-0") for name, text in recipe.files.items()}
+    prepare(project, recipe)
+    project.variables["rulesets"][0] |= offered("edi-edifact", "date and time", "key_type")
+    del project.variables["rulesets"][0]["start"]
+    project.run_for("released", as_of=recipe.as_of)
+    assert released(project) == ["260105-0117", "260105-0118", "260105-0119"]
