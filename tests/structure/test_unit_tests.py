@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from dbt.clients.checked_load import checked_load
 
 MODELS = Path(__file__).resolve().parents[2] / "models"
 
@@ -32,3 +33,11 @@ def test_a_unit_test_that_overrides_rulesets_also_overrides_policies_and_default
         and not {"resequencer__policies", "resequencer__ruleset_defaults"} <= given.keys()
     ]
     assert wrong == []
+
+
+def test_no_key_is_given_twice() -> None:
+    """dbt would warn about it in every project, and `--warn-error` would fail."""
+    failures = {
+        path.name: checked_load(path.read_text(encoding="utf-8"))[1] for path in MODELS.rglob("*.yml")
+    }
+    assert {name: found for name, found in failures.items() if found} == {}

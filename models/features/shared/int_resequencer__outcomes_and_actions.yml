@@ -71,9 +71,6 @@ unit_tests:
         resequencer__deliveries: null
         resequencer__policies: []
         resequencer__ruleset_defaults: null
-        resequencer__rulesets: null
-        resequencer__policies: []
-        resequencer__ruleset_defaults: null
         resequencer__rulesets: [{name: orders}]
     given:
       - input: ref('int_resequencer__current_batch')
