@@ -80,6 +80,8 @@ unit_tests:
         resequencer__landing: {format: json, path: seeds/landing}
         resequencer__arrivals_relation: null
         resequencer__arrivals_cursor: null
+        resequencer__arrivals_cursor_by: null
+        resequencer__arrivals_lookback: null
         resequencer__pipelines: null
         resequencer__publisher: null
         resequencer__message_identity: null

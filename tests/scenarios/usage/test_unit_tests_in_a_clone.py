@@ -43,6 +43,13 @@ SETTINGS = {
         "producer": "sequence_id",
         "resend": {"chunk": 7},
     },
+    "partitions": {"arrivals_cursor": "id", "arrivals_cursor_by": "amount"},
+    "subscriptions_of_partitions": {
+        "arrivals_cursor": "id",
+        "arrivals_cursor_by": "amount",
+        "arrivals_lookback": 5,
+        "subscriptions": [{"name": "mine", "match": "all"}],
+    },
     "subscriptions": {
         "columns": COLUMNS,
         "message_identity": "message_id",
@@ -73,9 +80,8 @@ def test_unit_tests_pass_with_restarts_outcomes_and_a_mapped_body(project):
         "current_batch__this_run",
         "routed__names_what_is_wrong_with_a_template",
     ]
-    assert len(passed(project, [f"int_resequencer__{name}" for name in names], SETTINGS["modes"])) == len(
-        names
-    )
+    results = passed(project, [f"int_resequencer__{name}" for name in names], SETTINGS["modes"])
+    assert len(results) == len(names)
 
 
 @pytest.mark.long(part="variants")
