@@ -4,6 +4,7 @@ import os
 import random
 import re
 import shlex
+import shutil
 import struct
 import subprocess
 from collections import defaultdict
@@ -88,6 +89,8 @@ def test_the_streams_of_gstreamer_lack_only_a_restart_that_begins_out_of_order(p
 
 @LONG
 def test_the_tshark_command_needs_no_signalling_and_the_port_separates_calls(project, tmp_path):
+    assert shutil.which("tshark"), "This test needs tshark. On Debian or Ubuntu, run: apt-get install tshark"
+
     def packet(port, number):
         udp = struct.pack("!4H2BH2I", 4000, port, 20, 0, 0x80, 0, number, 0, 7)
         ip = struct.pack("!2B3H2BH2I", 0x45, 0, 40, 0, 0, 64, 17, 0, 1, 2) + udp
