@@ -25,7 +25,7 @@ models:
 unit_tests:
   - name: int_resequencer__current_batch__this_run
     model: int_resequencer__current_batch
-    # A table is read in place, without the input resequencer__arrivals.
+    # The test is disabled if the input is a table, because the model then does not read resequencer__arrivals.
     config: {enabled: "{{ project_name == 'resequencer' and var('resequencer__subscriptions') is none and var('resequencer__arrivals_cursor') is none }}"}
     description: Unknown values are null.
     overrides:

@@ -1,7 +1,7 @@
 unit_tests:
   - name: stg_resequencer__records__reads_records
     model: stg_resequencer__records
-    # A table is read in place, without the input resequencer__arrivals.
+    # The test is disabled if the input is a table, because the model then does not read resequencer__arrivals.
     config: {enabled: "{{ project_name == 'resequencer' and var('resequencer__subscriptions') is none and var('resequencer__arrivals_cursor') is none }}"}
     description: >
       Decodes times with a zone, without one (UTC) and as a date, and rejects invalid times. Reads 64-bit integers, also when
