@@ -137,6 +137,19 @@ def simulate(
     return Result(tuple(snapshots), tuple(message.event_order for message in landed), tuple(drops))
 
 
+def newest_clocks(
+    landed_us: Sequence[Sequence[int]], now_us: int, max_lag_us: int | None = None
+) -> list[int]:
+    """The clock of each run with ``as_of: newest``, from the arrival times of all sequences that land before it.
+
+    It never goes back, and a time in the future does not move it. ``max_lag_us`` keeps it near the current time.
+    """
+    clocks = [-62135596800000000 if max_lag_us is None else now_us - max_lag_us]
+    for times_us in landed_us:
+        clocks.append(max([clocks[-1], *(us for us in times_us if us <= now_us)]))
+    return clocks[1:]
+
+
 def has_key(ruleset: Ruleset, arrival: Arrival | Claim) -> bool:
     """Keys are checked before ids. A message without a key (``invalid_key``) is not counted."""
     if isinstance(arrival, Claim) or arrival.key is None or ruleset.key_type != "sequence":
