@@ -4,7 +4,10 @@
 {%- endmacro %}
 
 {% macro pairs_of_preview(table, given) -%}
-    {#- Judges the stored rows again with the `given` arguments. Each row keeps its effective arrival, and the clock stays. -#}
+    {#-
+        Judges the stored rows again with the `given` arguments. Each row keeps its effective arrival, and the clock stays.
+        Returns the `pairs`, and whether their old side `is_replayed`, too.
+    -#}
     {%- set names = resequencer.verdict_names(given.prefix) -%}
     {%- set types = resequencer.types_of_columns(table) -%}
     {%- do resequencer.check_argument(
@@ -13,6 +16,7 @@
     {%- set row_key = names.row_key if names.row_key in types else '_row_key' -%}
     {%- set rule = resequencer.ordering_rule(table, as_of=none, **given) -%}
     {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
+    {%- set stored = resequencer.newest_verdict_run(table, names) -%}
 
     {#-
         The key has the run in which a row landed, and the row's place among the copies of its number.
@@ -25,28 +29,43 @@
         names.reason ~ " <=> 'duplicate'",
         "bigint(substring_index(" ~ row_key ~ ", '-', -1))",
     ] -%}
-    {%- set clock_query -%}
-        select string(max(bigint(get_json_object({{ names.last_run }}, '$.{{ resequencer.run_fact_keys().clock_us }}'))))
-        from {{ table }}
-        where {{ names.run }} = (select max({{ names.run }}) from {{ table }})
-    {%- endset -%}
     {%- set replayed = dict(
         rule,
         arrived_at='timestamp_micros(' ~ names.arrived_us ~ ')',
         tiebreak=arrival_order,
-        clock='timestamp_micros(' ~ (run_query(clock_query).rows[0][0] or 0) ~ ')'
+        clock='timestamp_micros(' ~ (stored.clock_us or 0) ~ ')'
     ) -%}
+    {%- set new = resequencer._replay(table, replayed, names, row_key) -%}
 
+    {#- Verdicts from under an earlier bake time would differ without any edit. So both sides are judged again. -#}
+    {%- set is_replayed = stored.timers_from_us is not none and stored.definition == resequencer.hashes_of_rule(table, rule).definition -%}
+    {%- set old = resequencer._replay(table, dict(replayed, bake_us=stored.bake_us | tojson), names, row_key) if is_replayed -%}
+    {%- set pairs -%}
+        {%- if is_replayed %}
+        select message, earlier.outcome as old, edited.outcome as new
+        from ({{ old }}) as earlier
+        inner join ({{ new }}) as edited using (row_key, message)
+        {%- else %}
+        select message, stored_outcome as old, outcome as new from ({{ new }})
+        {%- endif %}
+    {%- endset -%}
+    {%- do return({'pairs': pairs, 'is_replayed': is_replayed}) -%}
+{%- endmacro %}
+
+{% macro _replay(table, rule, names, row_key) -%}
     {%- set stored_row -%}
         struct(
+            {{ row_key }} as row_key,
             struct({{ (rule.sequence + [rule.number]) | join(', ') }}) as label,
-            {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as old
+            {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as stored_outcome
         )
     {%- endset -%}
-    select to_json(label) as message, old, {{ resequencer.verdict_outcome('verdict', 'reason', 'settled_at', 'release_position') }} as new
+    select
+        row_key, to_json(label) as message, stored_outcome,
+        {{ resequencer.verdict_outcome('verdict', 'reason', 'settled_at', 'release_position') }} as outcome
     from (
         select {{ resequencer.verdict_columns('', 'accepted_count') }}
-        from ({{ resequencer.judged_rows(resequencer.typed_rows(table, replayed, stored_row), replayed) }})
+        from ({{ resequencer.judged_rows(resequencer.typed_rows(table, rule, stored_row), rule) }})
     )
 {%- endmacro %}
 

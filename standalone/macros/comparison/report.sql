@@ -30,8 +30,12 @@
     {%- set old = old or node.relation_name -%}
     {%- do resequencer._check_table_name('old', old) -%}
 
-    {%- set note = 'Old: `' ~ old.replace('`', '') ~ '`. New: its rows, judged again with the arguments of `' ~ model ~ '`.' -%}
-    {%- do resequencer._print_report(resequencer.counts_of_pairs(resequencer.pairs_of_preview(old, given)), [note], fail_on_difference) -%}
+    {%- set preview = resequencer.pairs_of_preview(old, given) -%}
+    {%- set notes = ['Old: `' ~ old.replace('`', '') ~ '`. New: its rows, judged again with the arguments of `' ~ model ~ '`.'] -%}
+    {%- if preview.is_replayed -%}
+        {%- do notes.append('The bake time has changed before, so the old side is judged again, too, with the newest stored one.') -%}
+    {%- endif -%}
+    {%- do resequencer._print_report(resequencer.counts_of_pairs(preview.pairs), notes, fail_on_difference) -%}
 {%- endmacro %}
 
 {% macro _check_table_name(name, value) -%}
