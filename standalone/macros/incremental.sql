@@ -13,6 +13,19 @@
     {%- do return(true if invocation_args_dict.get('sample') or invocation_args_dict.get('empty') else false) -%}
 {%- endmacro %}
 
+{% macro check_first_build() -%}
+    {#- dbt-spark takes a schema for empty if another job drops a table while dbt lists it. dbt would then replace the stored model. -#}
+    {%- if resequencer.is_building() and resequencer.is_incremental_model() and not should_full_refresh() and not load_relation(this) -%}
+        {%- set query = 'show tables in ' ~ this.include(identifier=false).render() ~ ' like ' ~ resequencer.sql_text(this.identifier) -%}
+        {%- for row in run_query(query).rows if row[1] | lower == this.identifier | lower and row[0] -%}
+            {%- do exceptions.raise_compiler_error(
+                'The table ' ~ this ~ ' exists, but dbt has not found it and would replace it.'
+                ~ ' Another job may have dropped a table while dbt listed the schema. Fix: run dbt again.'
+            ) -%}
+        {%- endfor -%}
+    {%- endif -%}
+{%- endmacro %}
+
 {% macro configured_key() -%}
     {%- do return(resequencer._configured_list('unique_key')) -%}
 {%- endmacro %}
@@ -76,7 +89,7 @@
     {%- set predicates = resequencer._configured_list('incremental_predicates') + resequencer._configured_list('predicates') -%}
     {%- set safe = resequencer._plain_predicates(safe_predicates) -%}
     {%- for predicate in resequencer._plain_predicates(predicates) if predicate not in safe -%}
-        {%- set sides = modules.re.findall('^dbt_internal_\\w+[.](\\w+)(?:=|<=>)dbt_internal_\\w+[.](\\w+)$', predicate) -%}
+        {%- set sides = modules.re.findall('^\\w+[.](\\w+)(?:=|<=>)\\w+[.](\\w+)$', predicate) -%}
         {%- if not (sides and sides[0][0] == sides[0][1] and sides[0][0] in resequencer._plain_names(key)) -%}
             {%- do return(true) -%}
         {%- endif -%}

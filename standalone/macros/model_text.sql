@@ -3,22 +3,14 @@
 {% macro names_in_model() -%}
     {#- The columns of the model's enforced contract, or else the words of its SQL. -#}
     {%- if (model.contract or {}).get('enforced') -%}{%- do return(model.columns | list) -%}{%- endif -%}
-    {%- do return(modules.re.findall('\\w+', resequencer._model_code())) -%}
+    {%- do return(modules.re.findall('\\w+', resequencer.model_code())) -%}
 {%- endmacro %}
 
-{% macro model_lists_columns(internal_column='_remembered') -%}
+{% macro model_lists_columns() -%}
     {#- Whether a select around the macro names its columns, and so may rename or convert them. -#}
-    {%- set listed = '(?:[*]\\s*except|\\b' ~ internal_column ~ ')\\b' -%}
+    {%- set listed = '(?:[*]\\s*except|\\b_remembered)\\b' -%}
     {%- set before_call = listed ~ '(?:(?!\\bfrom\\b).)*from[\\s(]*[{][{][-\\s]*resequencer' -%}
-    {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer._model_code()) is not none) -%}
-{%- endmacro %}
-
-{% macro model_filters_rows() -%}
-    {#- Whether a clause that can drop or repeat rows follows the call of resequence, or a join leads to it. -#}
-    {%- set after_call = modules.re.findall('(?s)resequencer[.]resequence\\b.*?[}][}](.*)', resequencer._model_code()) | join -%}
-    {%- set sql = modules.re.sub("(?s)'[^']*'|[{][{].*?[}][}]", '', after_call) -%}
-    {%- set is_joined = modules.re.search('(?i)\\bjoin\\s*[(]\\s*[{][{][-\\s]*resequencer[.]resequence', resequencer._model_code()) -%}
-    {%- do return((is_joined or modules.re.search('(?i)\\b(where|having|qualify|limit|join|distinct|group by)\\b', sql)) is not none) -%}
+    {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer.model_code()) is not none) -%}
 {%- endmacro %}
 
 {% macro model_is_bare_call() -%}
@@ -29,14 +21,14 @@
         '\\bselect\\s+[*]\\s+from\\s*[(]\\s*' ~ call ~ '\\s*[)]',
         '\\b(\\w+)\\s+as\\s*[(]\\s*' ~ call ~ '\\s*[)]\\s*select\\s+[*]\\s+from\\s+\\1',
     ] -%}
-    {%- do return(modules.re.search('(?is)(?:' ~ forms | join('|') ~ ')\\s*$', resequencer._model_code()) is not none) -%}
+    {%- do return(modules.re.search('(?is)(?:' ~ forms | join('|') ~ ')\\s*$', resequencer.model_code()) is not none) -%}
 {%- endmacro %}
 
 {% macro model_defines_column(name) -%}
-    {%- do return(modules.re.search('(?i)\\bas\\s+`?' ~ modules.re.escape(name) ~ '\\b', resequencer._model_code()) is not none) -%}
+    {%- do return(modules.re.search('(?i)\\bas\\s+`?' ~ modules.re.escape(name) ~ '\\b', resequencer.model_code()) is not none) -%}
 {%- endmacro %}
 
-{% macro _model_code() -%}
+{% macro model_code() -%}
     {%- set quoted = "'(?:[^'\\\\]|\\\\.)*'" ~ '|"(?:[^"\\\\]|\\\\.)*"|`[^`]*`' -%}
     {%- set comments = '[{]#.*?#[}]|--[^\\n]*|/[*].*?[*]/' -%}
     {%- do return(modules.re.sub('(?s)(' ~ quoted ~ ')|' ~ comments, ' \\1', model.raw_code or '')) -%}

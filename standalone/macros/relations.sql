@@ -3,6 +3,11 @@
     {%- do return(execute and flags.WHICH in ['run', 'build'] and model.resource_type == 'model') -%}
 {%- endmacro %}
 
+{% macro has_pre_hook() -%}
+    {#- dbt runs a pre-hook after it has compiled the model. So the input may then have rows that no macro has seen. -#}
+    {%- do return(true if model.config.get('pre-hook') or config.get('sql_header') else false) -%}
+{%- endmacro %}
+
 {% macro is_cte(relation) -%}
     {#- Whether only the model's own query can read the input, as with an ephemeral model or a unit test's input. -#}
     {%- do return('__dbt__cte__' in relation | string or '.' not in relation | string) -%}
@@ -14,10 +19,9 @@
         a hook may create a function, and dbt compiles an ephemeral model even if its input is not built.
     -#}
     {%- if not resequencer.is_building() or resequencer.is_cte(relation) -%}{%- do return(false) -%}{%- endif -%}
-    {%- set has_subquery = modules.re.search('(?i)\\bselect\\b', (expressions + ([relation] if relation is string else [])) | join(' ')) -%}
-    {%- set needs_hook = modules.re.search('(?i)\\b(create|declare) ', model.config.get('pre-hook') ~ ' ' ~ config.get('sql_header')) -%}
+    {%- set sql = (expressions + ([relation] if relation is string else [])) | join(' ') -%}
     {%- set may_be_missing = config.get('materialized') == 'ephemeral' and (relation is string or load_relation(relation) is none) -%}
-    {%- do return(not (has_subquery or needs_hook or may_be_missing)) -%}
+    {%- do return(not (modules.re.search('(?i)\\bselect\\b', sql) or may_be_missing or resequencer._needs_hook(relation, sql))) -%}
 {%- endmacro %}
 
 {% macro can_check_input(relation, expressions) -%}
@@ -27,6 +31,29 @@
 
 {% macro warn_of_input(text) -%}
     {%- do exceptions.warn('Warning for ' ~ model.name ~ ': ' ~ text) -%}
+{%- endmacro %}
+
+{% macro first_row(query) -%}
+    {#- The first row as a dictionary. JSON keeps large numbers and nested values the same on every adapter. -#}
+    {%- set rows = run_query("select to_json(struct(*), map('ignoreNullFields', 'false')) from (" ~ query ~ ')').rows -%}
+    {%- do return(fromjson(rows[0][0])) -%}
+{%- endmacro %}
+
+{% macro known_columns(relation) -%}
+    {#-
+        The types_of_columns of an input, or {} if they cannot be looked up.
+        Commands such as compile and show only ask the catalog, because the input may be unbuilt or outdated.
+    -#}
+    {%- if resequencer.is_building() -%}
+        {%- do return(resequencer.types_of_columns(relation) if resequencer.can_be_queried(relation) else {}) -%}
+    {%- endif -%}
+    {%- set may_ask = execute and invocation_args_dict.get('introspect') and model.resource_type in ['model', 'sql_operation'] -%}
+    {%- set listed = resequencer._listed(relation) if may_ask and not resequencer.is_cte(relation) else none -%}
+    {%- set types = {} -%}
+    {%- for column in (adapter.get_columns_in_relation(listed) if listed else []) -%}
+        {%- do types.update({column.name: column.dtype}) -%}
+    {%- endfor -%}
+    {%- do return(types) -%}
 {%- endmacro %}
 
 {% macro types_of_columns(relation) -%}
@@ -48,4 +75,28 @@
         (select {% for sql in expressions %}{{ sql }} as _type_{{ loop.index }}, {% endfor %}0 as _type_0 from {{ relation }})
     {%- endset -%}
     {%- do return(dict(zip(expressions, resequencer.types_of_columns(query).values()))) -%}
+{%- endmacro %}
+
+{% macro _needs_hook(relation, sql) -%}
+    {#- Whether a pre-hook may create the input, or a function or a variable that the SQL uses. -#}
+    {%- set creating = [] -%}
+    {%- for hook in (model.config.get('pre-hook') or []) | map(attribute='sql') | list + [config.get('sql_header') or ''] -%}
+        {%- do creating.append(hook | lower) if modules.re.search('(?i)\\b(create|declare)\\b', hook) -%}
+    {%- endfor -%}
+    {%- if not creating -%}{%- do return(false) -%}{%- endif -%}
+    {%- set hooks = creating | join(' ') -%}
+
+    {%- set declared = '\\b(?:function|declare)\\s+(?:(?:or replace|if not exists|variable|var)\\s+)*(?:[\\w`]+[.])*`?(\\w*)' -%}
+    {%- for name in modules.re.findall(declared, hooks) if name in sql | lower -%}{%- do return(true) -%}{%- endfor -%}
+    {%- set listed = resequencer._listed(relation) -%}
+    {%- do return(listed is none or listed.identifier | lower in modules.re.findall('\\w+', hooks)) -%}
+{%- endmacro %}
+
+{% macro _listed(relation) -%}
+    {#- The input as dbt finds it in its schema, or none. -#}
+    {%- if relation is not string -%}{%- do return(load_relation(relation)) -%}{%- endif -%}
+    {%- for schema, identifier in modules.re.findall('^(\\w+)[.](\\w+)$', relation) -%}
+        {%- do return(adapter.get_relation(database=target.database, schema=schema, identifier=identifier)) -%}
+    {%- endfor -%}
+    {%- do return(none) -%}
 {%- endmacro %}

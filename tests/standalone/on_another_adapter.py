@@ -83,6 +83,12 @@ def test_every_macro_builds_twice(user):
     }.items():  # fmt: skip
         assert user.rows(f"{query} order by 1") == rows
 
+    if ADAPTER == "databricks":
+        aliased = merged_by("_row_key", target_alias="t", incremental_predicates=["t.verdict = 'pending'"])
+        final = (user.root / "models/final_events.sql").read_text()
+        user.models(final_events=final.replace(config_of("_row_key"), aliased))
+        user.dbt("run", "--select", "final_events")
+
     harmful = merged_by("id", not_matched_by_source_action="delete")
     user.models(customers=harmful + call("latest_state", "ref('changes')", key="id", order_by="lsn"))
     assert "The config not_matched_by_source_action" in user.refusal("run", "--select", "customers")

@@ -137,7 +137,8 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         text_order=as_table + call("latest_state", table, key="id", order_by="string(n * 3)"),
         no_time=call("missing_numbers", table, number="n", arrived_at="load"),
         no_number=as_table + call("sequence_status", table, number="'INV-' || n"),
-        text_load=call("latest_state", table, **STATE, loaded_at="note"),
+        odd_load=call("latest_state", table, **STATE, loaded_at="load / 2"),
+        no_load=as_table + call("latest_state", table, **STATE, loaded_at="note"),
         other_unit=call("latest_state", table, **STATE, loaded_at="load", lookback="1h"),
     )
     errors = user.errors("run")
@@ -150,12 +151,16 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         "partial": "The config merge_update_columns",
         "null_key": "key column id is null",
         "no_time": "arrived_at, such as timestamp_millis(load)",
-        "text_load": "Its type is string",
+        "odd_load": "Its type is double",
         "other_unit": "must be a whole number, because",
     }.items():
         assert said in errors[model]
     assert len(errors["null_key"].splitlines()) < 12
-    for said in ("write cast(string(n * 3) as decimal(38,0))", "no_number: No row of the input is valid"):
+    for said in (
+        "write cast(string(n * 3) as decimal(38,0))",
+        "no_number: No row of the input is valid",
+        "no_load: No row has a load",
+    ):
         assert said in "".join(user.log)
 
 

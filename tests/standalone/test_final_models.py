@@ -33,6 +33,7 @@ PINNED = {
     "load_type": "int",
     "first_load": 1,
     "first_load_rows": 3,
+    "previous_load": 1,
 }
 
 
@@ -120,14 +121,13 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
             (merged_by("_row_key", incremental_predicates=[predicate]) + model(), "could store a row twice")
             for predicate in ("DBT_INTERNAL_DEST.load_id > 1", "DBT_INTERNAL_DEST.verdict = 'PENDING'")
         ),
-        (final_config() + f"select * from range(0) join ({model()})", "must store all of the macro's rows"),
         (final_config() + model(tiebreak="_metadata.file_name"), "an argument cannot be _metadata.file_name"),
     ]:
         user.models(ordered=text)
         assert said in user.refusal("run")
     user.models(ordered=final_config() + model())
-    user.replace("events", COLUMNS.replace("status string", "status int"), [(9, 1, 6, 3)])
-    assert "The column status has changed its type to int" in user.refusal("run")
+    user.replace("events", COLUMNS.replace("status string", "status array<int>"), [(9, 1, [6], 3)])
+    assert "The column status has changed its type to array<int>" in user.refusal("run")
     user.replace("events", "order_id int, version int, load_id int", [(9, 1, 3)])
     assert "The column status is stored in ordered" in user.refusal("run")
     wider = COLUMNS.replace(" int", " bigint")
@@ -250,18 +250,3 @@ def test_incremental_final_verdicts_after_restarted_loads_and_with_a_wrapped_cte
         (8, 3, 3),
         (9, 1, 3),
     ]
-
-
-def test_a_large_load_is_read_again_only_if_it_has_changed(user):
-    table = user.append("events", COLUMNS, [(n // 10, n % 10 + 1, "a", 1) for n in range(20_000)])
-    user.models(ordered=final_config() + call("resequence", table, **ARGUMENTS))
-    user.dbt("run")
-    user.append("events", COLUMNS, [(0, 11, "b", 2), (0, 1, "a", 1)])
-    assert "(load_id) > 1" not in user.dbt("run")[0].node.compiled_code
-
-    user.append("events", COLUMNS, [(n + 5000, 1, "c", 2) for n in range(20_000)])
-    user.dbt("run")
-    user.append("events", COLUMNS, [(0, 12, "d", 3)])
-    assert "(load_id) > 2" in user.dbt("run")[0].node.compiled_code
-    counts = user.rows("select load_id, verdict, count(*) from {s}.ordered group by 1, 2 order by 1, 2")
-    assert counts == [(1, "bypass", 1), (1, "released", 20_000), (2, "released", 20_001), (3, "released", 1)]

@@ -1,22 +1,19 @@
 """resequence with loaded_at, run after run, compared with the oracle."""
 
 import random
-from collections import Counter, defaultdict
+from collections import Counter
 
 import pytest
-from tests.oracle.contract import Arrival, Ruleset, Run
-from tests.oracle.simulator import simulate
+from tests.support.final_runs import SECOND, VERDICTS, assert_equal, tables_after_runs
 from tests.support.manual import blocks, read
-from tests.support.plain_sequences import ARGUMENTS, COLUMNS, RULES, SHOWN, draw_events, tables_of
+from tests.support.plain_sequences import ARGUMENTS, COLUMNS, RULES, SHOWN, draw_events
 from tests.support.user_project import call, final_config
 
-SECOND = 10**6
 CLOCKS = [6, 11, 16, 21, 50]
 LOOKBACK = 3
 # The bake time of each run, in seconds.
 CHANGING = {"shorter": [8, 8, 1, 1, 1], "longer": [1, 6, 6, 0, 2]}
 CASES = RULES | dict.fromkeys(CHANGING, RULES["both"])
-VERDICTS = "place, verdict, reason, unix_micros(settled_at), release_position"
 
 
 def draw_runs(name):
@@ -32,31 +29,8 @@ def draw_runs(name):
 
 
 def by_the_oracle(name, runs):
-    """For each run, the tables of the three macros."""
-    bakes = CHANGING.get(name) or [CASES[name].get("bake_time")] * len(CLOCKS)
-    bakes = [bake and int(str(bake).removesuffix("s")) * SECOND for bake in bakes]
-    changes = [
-        None if bake == before else bake for before, bake in zip([bakes[0], *bakes], bakes, strict=False)
-    ]
-    ruleset = Ruleset(start=CASES[name].get("start", 1), bake_time_us=bakes[0])
-    tables = [defaultdict(list) for _ in runs]
-    for id_ in {row[1] for rows in runs for row in rows}:
-        landed = [[row for row in rows if row[1] == id_] for rows in runs]
-        arrivals = [
-            tuple(Arrival(str(row[0]), row[2], row[3] * SECOND, None, *row[4:6]) for row in rows)
-            for rows in landed
-        ]
-        steps = [Run(clock * SECOND, *step) for clock, *step in zip(CLOCKS, arrivals, changes, strict=True)]
-        for run, snapshot in enumerate(simulate(ruleset, steps).snapshots):
-            if rows := [row for rows in landed[: run + 1] for row in rows]:
-                for macro, of_sequence in tables_of(id_, rows, snapshot, ruleset.start).items():
-                    tables[run][macro] += of_sequence
-    return tables
-
-
-def assert_equal(found, wanted, what):
-    found, wanted = Counter(map(tuple, found)), Counter(wanted)
-    assert (sorted(found - wanted, key=str)[:4], sorted(wanted - found, key=str)[:4]) == ([], []), what
+    bake_times = [f"{one}s" for one in CHANGING[name]] if name in CHANGING else None
+    return tables_after_runs(CASES[name], runs, [clock * SECOND for clock in CLOCKS], bake_times)
 
 
 def catch_mutants(user, wanted):
@@ -140,7 +114,7 @@ def test_incremental_verdicts_agree_with_the_oracle_and_stay(user, names):
         )
         assert {row[0] - row[1] for row in lateness} == {0}
 
-    for name in set(names) - set(CHANGING):
+    for name in names:
         user.dbt("run-operation", "resequencer.preview_verdicts", "--args", f"model: {name}")
         assert user.log[0].startswith(f"### 0 of {sum(map(len, runs[name])):,} verdicts differ"), user.log[0]
 

@@ -55,6 +55,25 @@ def test_the_comparison_catches_mutants(user):
         assert differences(user, "resequence", query.replace(old, new), expected), old
 
 
+def test_the_newest_arrival_is_the_clock(user):
+    rows = "('a', 2, 60), ('b', 2, 50), ('c', 1, 45), ('future', 1, -5), ('invalid', 1, null)"
+    events = f"with events as (select id, n, now() - make_dt_interval(0, 0, age) as at from values {rows} as given (id, n, age))"
+    arguments = {"sequence": "id", "number": "n", "arrived_at": "at", "bake_time": "10m", "as_of": "newest"}
+    ordered, lagging, status, gaps = user.compiled(
+        call("resequence", "'events'", **arguments),
+        call("resequence", "'events'", **arguments, max_lag="30m"),
+        call("sequence_status", "'events'", **arguments),
+        call("missing_numbers", "'events'", **arguments),
+    )
+    for query, shown, wanted in [
+        (ordered, "reason", [None, "waiting_for_predecessor", None, "after_clock", "no_arrival_time"]),
+        (lagging, "reason", [None, None, None, "after_clock", "no_arrival_time"]),
+        (status, "next_expected", [3, 1, 2, 1, 1]),
+        (gaps, "status", ["skipped", "open"]),
+    ]:
+        assert [row[0] for row in user.rows(f"{events} select {shown} from ({query}) order by id")] == wanted
+
+
 def test_lateness_predicts_the_late_rows_of_a_bake_time(user):
     events = draw_events("baked", 200)
     (query,) = user.compiled(call("resequence", user.append("events", COLUMNS, events), **ARGUMENTS))

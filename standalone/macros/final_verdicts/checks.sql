@@ -17,15 +17,11 @@
         ) -%}
     {%- endfor -%}
 
-    {%- if resequencer.model_lists_columns(names.last_run) or resequencer.model_filters_rows() -%}
-        {%- do exceptions.raise_compiler_error(
-            model.name ~ " must store all of the macro's rows and columns unchanged, because the next run reads them back."
-            ~ ' Fix: filter, join and rename in a model downstream. This one may only add columns to a `select *`.'
-        ) -%}
-    {%- endif -%}
+    {%- do resequencer.check_outer_selects(names, input_names) -%}
 
-    {#- Iceberg would then miss a concurrent run that has added only settled rows. -#}
-    {%- set only_pending = [] if config.get('file_format') == 'iceberg' else ['DBT_INTERNAL_DEST.' ~ names.verdict ~ " = 'pending'"] -%}
+    {#- On Iceberg, the predicate would hide a concurrent run that has added only settled rows. dbt-spark ignores target_alias. -#}
+    {%- set alias = (target.type not in ['spark', 'sparksession'] and config.get('target_alias')) or 'DBT_INTERNAL_DEST' -%}
+    {%- set only_pending = [] if config.get('file_format') == 'iceberg' else [alias ~ '.' ~ names.verdict ~ " = 'pending'"] -%}
     {%- if resequencer.hides_stored_rows([names.row_key], only_pending) -%}
         {%- set error -%}
             The config incremental_predicates of {{ model.name }} could store a row twice. Fix: remove it
@@ -37,5 +33,22 @@
 
     {%- if resequencer.is_partial_run() and resequencer.is_building() -%}
         {%- do log(model.name ~ ' gets no rows from a sample, because verdicts on a part of the input would be wrong.', info=true) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro check_stored_rows(stored) -%}
+    {#- A model that is more than the call stores how many rows the macro gave. Fewer rows may also mean that the user has erased some. -#}
+    {%- if stored.row_count is none or not resequencer.is_building() -%}{%- do return(none) -%}{%- endif -%}
+    {%- set counts = 'The macro gave ' ~ stored.row_count ~ ' rows in the last run, but '
+        ~ model.name ~ ' has ' ~ stored.stored_rows ~ '.' -%}
+    {%- if stored.stored_rows > stored.row_count -%}
+        {%- do exceptions.raise_compiler_error(
+            counts ~ ' Fix: delete the further copies of each _row_key, and move the join around the macro to a model downstream.'
+        ) -%}
+    {%- elif stored.stored_rows < stored.row_count -%}
+        {%- do resequencer.warn_of_input(
+            counts ~ ' Unless you have deleted the others, the model drops rows, and later verdicts are wrong.'
+            ~ ' Fix: move the filter or the join around the macro to a model downstream.'
+        ) -%}
     {%- endif -%}
 {%- endmacro %}

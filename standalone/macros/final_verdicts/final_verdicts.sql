@@ -7,7 +7,16 @@
     -#}
     {%- set names = previous_run.names -%}
     select * from (
-    with _read_rows as (
+    with {% if previous_run.cursor.open_loads -%}
+    _open_loads as (
+
+        -- The ranges of loads in which the input and the model differ.
+        {{ previous_run.cursor.open_loads }}
+
+    ),
+
+    {% endif -%}
+    _read_rows as (
 
         -- The input's rows from the cursor on. A later run adds the pending rows, and the stored rows of the loads that it reads again.
         {{ resequencer.read_rows(relation, rule, previous_run) }}
@@ -55,8 +64,12 @@
         {{ resequencer.unannounced_total(rule, 'total') }} as {{ names.total }},
         {{ rule.start }} as {{ names.start }},
         {{ previous_run.run + 1 }}L as {{ names.run }},
+        {%- if previous_run.cursor.is_fixed %}
+        {{ previous_run.cursor.reached }}L as {{ names.last_load }},
+        {%- else %}
         greatest({{ resequencer.load_for_cursor('load', 'load_type') }}, {{ previous_run.cursor.reached | tojson }})
             as {{ names.last_load }},
+        {%- endif %}
         {{ resequencer.facts_of_run(rule, previous_run) }} as {{ names.last_run }}
     from _judged
     where is_open

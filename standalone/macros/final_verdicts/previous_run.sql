@@ -5,28 +5,30 @@
           names, hashes   see stored_format.sql
           run, clock_us   the number and the clock of the newest run that has written a row. They are 0 and none at first
           timers_from_us  the moment after the clock at which the bake time last changed. No timer ends earlier
-          cursor          see load_cursor
-          unread_filter   the condition for the input rows that this run reads
+          cursor          see loads_to_read
           schema          see input_schema
           earlier         the argument of judged_rows
     -#}
     {%- set names, hashes = resequencer.verdict_names(rule.prefix), resequencer.hashes_of_rule(relation, rule) -%}
+    {%- do resequencer.check_first_build() -%}
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
-    {%- set stored = resequencer._newest_verdict_run(rule, names, types) -%}
+    {%- set is_fixed_clock = rule.given.as_of not in [none, 'now', 'newest'] and resequencer.can_be_queried(this, [rule.clock]) -%}
+    {%- set stored = resequencer.newest_verdict_run(this if names.last_run in types else none, names, is_fixed_clock and rule.clock) -%}
     {%- if stored.run -%}{%- do resequencer._check_continuation(stored, hashes, rule) -%}{%- endif -%}
 
     {%- set schema = resequencer.input_schema(relation, rule, names, types) -%}
     {%- do resequencer.check_final_model(rule, names, schema.names) -%}
-    {#- A failure is final, so a wrong argument stops the first run. read_rows makes this check for a CTE. -#}
-    {%- if stored.run == 0 and not resequencer.is_partial_run() -%}
+    {%- do resequencer.check_stored_rows(stored) -%}
+    {#- A failure is final, so a wrong argument stops the first run. read_rows makes this check for a CTE, and after a pre-hook. -#}
+    {%- if stored.run == 0 and not resequencer.is_partial_run() and not resequencer.has_pre_hook() -%}
         {%- do resequencer.check_valid_rows(relation, rule, stops=resequencer.is_incremental_model(), is_first_run=true) -%}
     {%- endif -%}
     {%- set equal_runs = [stored] | selectattr('input_config_hash', 'eq', hashes.input_config_hash) | list -%}
-    {%- set cursor = resequencer.load_cursor(relation, rule.loaded_at, rule.lookback, equal_runs, follows_all_loads=true) -%}
-    {%- if resequencer.can_be_queried(relation, rule.sequence + [rule.number]) -%}
-        {%- do cursor.update(unread_filter=resequencer.without_stored_loads(relation, rule, cursor)) -%}
-    {%- endif -%}
+    {%- set load_type = resequencer.types_of_expressions(relation, [rule.loaded_at]).get(rule.loaded_at) -%}
+    {%- set cursor = resequencer.stored_cursor(rule.loaded_at, none if rule.lookback == 'all' else rule.lookback, equal_runs, load_type) -%}
+    {%- set can_compare = load_type and resequencer.can_be_queried(relation, rule.sequence + [rule.number, rule.arrived_at]) -%}
+    {%- set cursor = resequencer.loads_to_read(relation, rule, stored, cursor, can_compare) -%}
 
     {%- set timers_from_us = stored.timers_from_us -%}
     {%- if stored.run and stored.bake_us != rule.given.bake_us -%}{%- set timers_from_us = stored.clock_us + 1 -%}{%- endif -%}
@@ -40,35 +42,37 @@
         'clock_us': stored.clock_us,
         'timers_from_us': timers_from_us,
         'cursor': cursor,
-        'unread_filter': 'false' if resequencer.is_incremental_model() and resequencer.is_partial_run() else cursor.unread_filter,
         'schema': schema,
         'earlier': earlier if names.last_run in types else {},
     }) -%}
 {%- endmacro %}
 
-{% macro _newest_verdict_run(rule, names, types) -%}
-    {#- Delta answers the first query from its statistics, and skips the files of other runs in the second. -#}
+{% macro newest_verdict_run(table, names, clock=none) -%}
+    {#-
+        The run_fact_keys of the newest run in a table, or in none. It adds the run's number, its `load` and its `stored_rows`.
+        The same query gives the time `clock` as given_clock_us.
+        Delta answers the first query from its statistics, and skips the files of other runs in the second.
+    -#}
     {%- set stored = {'run': 0, 'load': none} -%}
     {%- for name in resequencer.run_fact_keys() -%}{%- do stored.update({name: none}) -%}{%- endfor -%}
-    {%- set run = run_query('select max(' ~ names.run ~ ') from ' ~ this).rows[0][0] if names.last_run in types else none -%}
+    {%- set run = run_query('select max(' ~ names.run ~ ') from ' ~ table).rows[0][0] if table else none -%}
     {%- if run is none -%}{%- do return(stored) -%}{%- endif -%}
 
-    {%- set is_fixed_clock = rule.given.as_of not in [none, 'now'] and resequencer.can_be_queried(this, [rule.clock]) -%}
     {%- set query -%}
-        select to_json(struct(load, facts, {{ resequencer.microseconds_of_time('clock') }} as given_clock_us))
-        from (
-            select
-                max({{ names.last_load }}) as load,
-                first({{ names.last_run }}) as facts,
-                {% if is_fixed_clock %}{{ rule.clock }}{% else %}timestamp(null){% endif %} as clock
-            from {{ this }}
-            where {{ names.run }} = {{ run | int }}
-        )
+        select
+            max({{ names.last_load }}) as load,
+            first({{ names.last_run }}) as facts,
+            count(*) as stored_rows,
+            {{ resequencer.microseconds_of_time(clock) if clock else 'bigint(null)' }} as given_clock_us
+        from {{ table }}
+        where {{ names.run }} = {{ run | int }}
     {%- endset -%}
-    {%- set found = fromjson(run_query(query).rows[0][0]) -%}
-    {%- set facts = fromjson(found.facts) -%}
+    {%- set found = resequencer.first_row(query) -%}
+    {%- set facts = fromjson(found.pop('facts')) -%}
     {%- for name, key in resequencer.run_fact_keys().items() -%}{%- do stored.update({name: facts.get(key)}) -%}{%- endfor -%}
-    {%- do return(dict(stored, run=run | int, load=found.get('load'), given_clock_us=found.get('given_clock_us'))) -%}
+    {#- Release 0.7.0 has not stored previous_load. -#}
+    {%- do stored.update(previous_load=stored.first_load if run == 1 else found.load) if stored.previous_load is none -%}
+    {%- do return(dict(stored, run=run | int, **found)) -%}
 {%- endmacro %}
 
 {% macro _check_continuation(stored, hashes, rule) -%}
@@ -94,7 +98,7 @@
             'The argument as_of of ' ~ model.name ~ ' is ' ~ rule.given.as_of ~ ', but an earlier run had a later clock.'
             ~ ' Fix: give that time or a later one, because the clock never goes back.'
         ) -%}
-    {%- elif stored.clock_us > (run_started_at.timestamp() + 3600) * 1000000 and rule.given.as_of in [none, 'now'] -%}
+    {%- elif stored.clock_us > (run_started_at.timestamp() + 3600) * 1000000 and rule.given.as_of in [none, 'now', 'newest'] -%}
         {%- do resequencer.warn_of_input(
             'An earlier as_of has set the clock into the future, and the clock never goes back. No timer ends until then.'
             ~ ' Fix: restore the table to its version before that run.'

@@ -6,7 +6,7 @@
           checks                 the checks of schema_changes.sql that only the query can make
           listed_names           the names that a CTE is taken to have, if a further column must not be left out
     -#}
-    {%- set input_types = resequencer.types_of_columns(relation) if resequencer.can_be_queried(relation) else {} -%}
+    {%- set input_types = resequencer._input_types(relation, names, stored_types) -%}
     {%- for name in input_types if name | lower in names.values() | map('lower') | list -%}
         {%- do exceptions.raise_compiler_error('The input has a column ' ~ name ~ ", so give the argument prefix, such as 'seq_'.") -%}
     {%- endfor -%}
@@ -53,4 +53,15 @@
         schema.listed_names, 'add it to the model with alter table, because the columns of a CTE cannot be looked up.'
     ) }}
     {%- endif %}
+{%- endmacro %}
+
+{% macro _input_types(relation, names, stored_types) -%}
+    {#- Outside a build, the input may be outdated. So a difference from the stored columns is left to the query. -#}
+    {%- set types = resequencer.known_columns(relation) -%}
+    {%- if not resequencer.is_building() -%}
+        {%- set stored = resequencer.stored_input_columns(stored_types, names.values() | list, names.verdict, types) -%}
+        {%- for name in stored if types.get(name) != stored_types[name] -%}{%- do return({}) -%}{%- endfor -%}
+        {%- for name in names.values() if name in types -%}{%- do return({}) -%}{%- endfor -%}
+    {%- endif -%}
+    {%- do return(types) -%}
 {%- endmacro %}

@@ -33,7 +33,7 @@
     {%- do return({
         'definition': 'definition', 'input_config_hash': 'reading', 'loaded_at_hash': 'loaded_at', 'clock_us': 'clock_us',
         'bake_us': 'bake_us', 'timers_from_us': 'timers_from_us', 'load_type': 'load_type',
-        'first_load': 'first_load', 'first_load_rows': 'first_load_rows',
+        'first_load': 'first_load', 'first_load_rows': 'first_load_rows', 'previous_load': 'previous_load', 'row_count': 'rows',
     }) -%}
 {%- endmacro %}
 
@@ -68,5 +68,7 @@
         'load_type': 'load_type',
         'first_load': previous_run.cursor.first_load | tojson,
         'first_load_rows': previous_run.cursor.first_load_rows | tojson,
+        'previous_load': previous_run.cursor.previous_load | tojson,
+        'row_count': 'null' if resequencer.model_is_bare_call() else '(select count_if(is_open) from _open_rows)',
     }) }})
 {%- endmacro %}

@@ -11,10 +11,11 @@ macros:
       - &is_last {name: is_last, type: "optional[string]", description: SQL that is true for the last row of a sequence.}
       - &total {name: total, type: "optional[string]", description: SQL for the number of rows in the sequence.}
       - &tiebreak {name: tiebreak, type: any, description: The column or columns that order rows with equal arrival times.}
-      - &as_of {name: as_of, type: "optional[string]", description: "The clock: a time, or SQL for one. The default is current_timestamp()."}
+      - &as_of {name: as_of, type: "optional[string]", description: "The clock: newest for the newest arrival, a time, or SQL for one. The default is current_timestamp()."}
       - &prefix {name: prefix, type: string, description: The start of the added columns' names.}
-      - {name: loaded_at, type: "optional[string]", description: A time or a whole number that grows with each load. It makes verdicts final.}
-      - {name: lookback, type: any, description: "A duration or a number: how far before the newest stored load a run reads."}
+      - {name: loaded_at, type: "optional[string]", description: "A time, a number or such a text that grows with each load. It makes verdicts final."}
+      - {name: lookback, type: any, description: "With all, a run finds new rows in every load. A duration or a number is a distance below the newest stored load."}
+      - &max_lag {name: max_lag, type: "optional[string]", description: "With as_of newest: how far the clock may be behind the current time, such as 2h."}
   - name: sequence_status
     description: One row per sequence of a relation, with its next expected number, its counts and whether it is complete.
     arguments: &arguments
@@ -30,6 +31,7 @@ macros:
       - *as_of
       - *prefix
       - &end {name: end, type: any, description: "The expected last number, or SQL for it."}
+      - *max_lag
   - name: missing_numbers
     description: One row per gap in the sequences of a relation, with its range and whether it is open or skipped.
     arguments: *arguments

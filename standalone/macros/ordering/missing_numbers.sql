@@ -1,9 +1,9 @@
 {% macro missing_numbers(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
-        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix
+        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag
     ) -%}
     {%- do resequencer.refuse_incremental_model('missing_numbers') -%}
     {%- set is_checked = resequencer.check_valid_rows(relation, rule, stops=true) and config.get('materialized') == 'table' -%}

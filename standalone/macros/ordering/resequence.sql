@@ -1,9 +1,9 @@
 {% macro resequence(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none, max_lag=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
-        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix,
+        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag,
         loaded_at=loaded_at, lookback=lookback
     ) -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
@@ -38,6 +38,7 @@
 {% macro _verdicts_of_whole_input(relation, rule) -%}
     {%- set row_key = resequencer.row_key_name(rule.prefix) -%}
     {%- set rows = resequencer.rows_to_merge(relation, rule, rule.prefix, row_key) if resequencer.is_incremental_model() else relation -%}
+    {%- set rule = resequencer.with_clock(rule, 'select ' ~ rule.arrived_at ~ ' as at from ' ~ relation) -%}
     select
         {{ resequencer.verdict_columns(rule.prefix, 'accepted_count') }}
         {%- if resequencer.is_incremental_model() or resequencer.is_incremental_run() %},

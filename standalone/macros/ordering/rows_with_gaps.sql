@@ -69,6 +69,7 @@
           reaches                       the highest number that has arrived together with this one
     -#}
     {%- set total = rule.given.total -%}
+    {%- set rule = resequencer.with_clock(rule, 'select ' ~ rule.arrived_at ~ ' as at from ' ~ relation) -%}
     {%- set typed = resequencer.typed_rows(relation, rule, more={
         'given_end': resequencer.expected_end(end),
         'given_total': 'nullif(' ~ resequencer.exact_bigint('string(' ~ (total or 'null') ~ ')') ~ ', 0)',

@@ -1,5 +1,6 @@
 {% macro ordering_rule(
-    relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, loaded_at=none, lookback=none
+    relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix,
+    max_lag=none, loaded_at=none, lookback=none
 ) -%}
     {#- The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL. Those in `given` are not. -#}
     {%- do resequencer.check_relation_argument(relation) -%}
@@ -14,7 +15,7 @@
     {%- set starts_at_lowest = not is_number and bake_time is none -%}
 
     {%- do resequencer.check_prefix(prefix) -%}
-    {%- do resequencer.check_cursor_arguments(loaded_at, lookback) -%}
+    {%- do resequencer.check_cursor_arguments(loaded_at, lookback, takes_all=true) -%}
 
     {%- set columns = resequencer.list_argument('sequence', sequence) -%}
     {%- do return({
@@ -28,7 +29,8 @@
         'has_last': is_last is not none or total is not none,
         'is_last': is_last or 'null',
         'total': 'null' if total is none or starts_at_lowest else total,
-        'clock': resequencer._clock_of(as_of),
+        'clock': resequencer.clock_of(as_of, max_lag),
+        'max_lag_us': resequencer.microseconds_of_duration(max_lag),
         'prefix': prefix,
         'loaded_at': loaded_at,
         'lookback': lookback,
@@ -49,13 +51,4 @@
     {%- do resequencer.check_argument(us is not none, 'bake_time', bake_time, "a duration such as '500ms', '30s', '10m', '2h' or '1d'") -%}
     {%- do resequencer.check_argument(us <= longest, 'bake_time', bake_time, "at most '36500d', or none to wait forever") -%}
     {%- do return(us) -%}
-{%- endmacro %}
-
-{% macro _clock_of(as_of) -%}
-    {#- SQL for as_of, which is a written time or already SQL. -#}
-    {%- set text = 'current_timestamp()' if as_of in [none, 'now'] else as_of | string | trim -%}
-    {%- set is_written = modules.re.fullmatch('[0-9]{4}-(0[1-9]|1[0-2])-[0-3][0-9]([T ][0-9][\\w:.+/ -]*)?', text) -%}
-    {%- set is_sql = modules.re.match('(?i)current_|\\w*\\s*[(\'"]', text) -%}
-    {%- do resequencer.check_argument(is_written or is_sql, 'as_of', as_of, "a time such as '2026-01-31T12:00:00Z', or SQL for one") -%}
-    {%- do return("'" ~ text ~ "'" if is_written else text) -%}
 {%- endmacro %}

@@ -58,28 +58,3 @@
 {% macro lacks_sequence(sequence) -%}
     {% for column in sequence %}coalesce(string({{ column }}), '') = '' or {% endfor %}false
 {%- endmacro %}
-
-{% macro exact_bigint(text) -%}
-    {#- 7, 7.0 and 0.7e1 give 7. A fraction, an overflow and other text give null, with ANSI mode on or off. -#}
-    coalesce(try_cast({{ text }} as bigint), case
-        when {{ text }} rlike '^ *[+-]?[0-9]+([.][0-9]{0,18}0*)?([eE][+]?[0-9]{1,2}|[eE]-[0-9])? *$'
-            and try_cast({{ text }} as decimal(38, 18)) % 1 = 0
-            then try_cast(try_cast({{ text }} as decimal(38, 18)) as bigint)
-    end)
-{%- endmacro %}
-
-{% macro microseconds_of_time(time) -%}
-    {#- A timestamp, a date or ISO 8601 text in microseconds since 1970, or null. A time without a zone is UTC. -#}
-    {%- set text = 'trim(string(' ~ time ~ '))' -%}
-    unix_micros(case
-        when typeof({{ time }}) = 'timestamp' then case
-            when try_cast({{ time }} as timestamp) between '0001-01-01 00:00:00Z' and '9999-12-31 23:59:59.999999Z'
-                then try_cast({{ time }} as timestamp)
-        end
-        when {{ text }} rlike '^[0-9]{4}(-[0-9]+){2}([T ][0-9:.]+)?$'
-            then try_cast(string(try_cast({{ text }} as timestamp_ntz)) || 'Z' as timestamp)
-        -- Spark needs seconds before a zone. Some abbreviations stand for several zones.
-        when {{ text }} rlike '^[0-9]{4}(-[0-9]+){2}[T ](?!.*[0-9 ](ACT|ART|ECT|[ABCINPS]ST)$)'
-            then try_cast(regexp_replace({{ text }}, '[T ][0-9]+:[0-9]{2}(?!:)', '$0:00') as timestamp)
-    end)
-{%- endmacro %}

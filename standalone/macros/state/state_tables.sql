@@ -20,6 +20,7 @@
 {%- endmacro %}
 
 {% macro _state_table(relation, ruleset, arguments) -%}
+    {%- do resequencer.check_first_build() -%}
     {%- if ruleset is not none or (relation is string and not arguments.key and not arguments.order_by) -%}
         {{- resequencer._state_of_ruleset(relation, ruleset, arguments) -}}
     {%- else -%}

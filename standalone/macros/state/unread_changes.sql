@@ -29,12 +29,12 @@
             boolean(null) as valid_from,
             {%- endif %}
             {%- if feed.loaded_at %}
-            {{ resequencer.load_number(feed.loaded_at) }} as load,
+            {{ resequencer.load_number(feed.loaded_at, previous_run.cursor.input_type) }} as load,
             {%- else %}
             bigint(null) as load,
             {%- endif %}
             {%- if previous_run.is_incremental %}
-            typeof({{ feed.loaded_at or 'null' }}) as load_type,
+            {{ resequencer.type_of_load(feed.loaded_at, previous_run.cursor.input_type) if feed.loaded_at else "'void'" }} as load_type,
             {{ feed.checksum or resequencer.checksum_of(spec.order_by + (spec.payload.values() | list or [payload])) }} as row_checksum,
             {{ resequencer.sort_key_hash_of_0_5(feed, previous_run) }} as sort_key_hash_of_0_5,
             {%- endif %}

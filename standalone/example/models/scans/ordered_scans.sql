@@ -4,5 +4,6 @@
 ) }}
 {{ resequencer.resequence(
     ref('landed_scans'),
-    sequence='parcel', number='scan', arrived_at='received_at', bake_time='10m', is_last='is_delivery', loaded_at='load_id'
+    sequence='parcel', number='scan', arrived_at='received_at', bake_time='10m', is_last='is_delivery',
+    as_of='newest', loaded_at='load_id', lookback='all'
 ) }}

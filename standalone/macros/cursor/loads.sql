@@ -1,0 +1,57 @@
+{#- A load is a bigint (load_number). Its `type` is that of loaded_at, or 'time text' for text with a date or a time. -#}
+
+{% macro type_of_load(loaded_at, type=none) -%}
+    {%- if type and not resequencer.is_text_load(type) -%}{%- do return(resequencer.sql_text(type)) -%}{%- endif -%}
+    {%- set of_text = 'if(string(' ~ loaded_at ~ ") rlike '^ *[0-9]{4}-', 'time text', 'string')" -%}
+    {%- set of_any = 'if(startswith(typeof(' ~ loaded_at ~ "), 'string'), " ~ of_text ~ ', typeof(' ~ loaded_at ~ '))' -%}
+    {%- do return(of_text if type else of_any) -%}
+{%- endmacro %}
+
+{% macro is_time_load(type) -%}
+    {%- do return(type in ['timestamp', 'timestamp_ntz', 'date']) -%}
+{%- endmacro %}
+
+{% macro is_text_load(type) -%}
+    {%- do return(modules.re.match('string|time text|(var)?char', type or '') is not none) -%}
+{%- endmacro %}
+
+{% macro load_for_cursor(load, type) -%}
+    {#-
+        SQL for a load as the cursor counts it. A time in the future would hide all loads until then, so it does not count yet.
+        A time without a zone must have passed both in UTC and in the session's zone.
+    -#}
+    case
+        when {{ type }} not rlike '^(date|time)' then {{ load }}
+        when {{ load }} <= unix_micros(now()) and (
+            {{ type }} = 'timestamp' or {{ load }} <= unix_micros(timestamp(string(localtimestamp()) || 'Z'))
+        ) then {{ load }}
+    end
+{%- endmacro %}
+
+{% macro comparable_load(loaded_at, type) -%}
+    {#- SQL that can be compared with a load_literal. Except for text, that is the column itself, so that Spark skips files. -#}
+    {%- do return(resequencer.load_number(loaded_at) if resequencer.is_text_load(type) else resequencer.operand(loaded_at)) -%}
+{%- endmacro %}
+
+{% macro load_literal(load, type) -%}
+    {%- set day = 'date_from_unix_date(' ~ load // 86400000000 ~ ')' -%}
+    {%- do return({
+        'timestamp': 'timestamp_micros(' ~ load ~ ')',
+        'timestamp_ntz': 'cast(' ~ day ~ ' as timestamp_ntz) + interval ' ~ load % 86400000000 ~ ' microseconds',
+        'date': day,
+    }.get(type, load)) -%}
+{%- endmacro %}
+
+{% macro lookback_in(lookback, type, load=0) -%}
+    {#- The lookback in the unit of a load of this type, or none if it is of the other kind. Text takes both kinds. -#}
+    {%- if lookback is none -%}{%- do return(0) -%}{%- endif -%}
+    {%- set duration = resequencer.microseconds_of_duration(lookback) -%}
+    {%- set distance = lookback | int if modules.re.fullmatch('[0-9]+', lookback | string) else none -%}
+    {%- if not resequencer.is_text_load(type) -%}
+        {%- do return(duration if resequencer.is_time_load(type) else distance) -%}
+    {%- elif distance is not none -%}
+        {%- do return(distance * 1000000) -%}
+    {%- endif -%}
+    {#- A number of 19 digits counts nanoseconds. -#}
+    {%- do return(duration and duration * (1000 if load >= 10 ** 18 else 1)) -%}
+{%- endmacro %}

@@ -1,0 +1,62 @@
+"""Selects around the macro in a model of final verdicts: right ones run, and wrong ones stop or warn."""
+
+from tests.support.user_project import call, final_config
+
+CALL = call("resequence", "ref('events')", sequence="id", number="n", arrived_at="at", loaded_at="load")
+ADDED = (
+    "verdict, reason, settled_at, release_position, lateness_ms, _row_key, settled_run, _number, _arrived_us,"
+    " _last_number, _total, _start, _run, _last_load, _last_run"
+)
+EVENTS = (
+    "{{ config(materialized='table', file_format='parquet') }}"
+    "select *, timestamp_seconds(0) as at, 1 as load, 'x' as note from values (1, 1), (1, 3) as given (id, n)"
+)
+RIGHT = [
+    f"with ordered as ({CALL}) select *, id is distinct from n as is_changed from ordered",
+    f"select *, (select count(*) filter (where id > 0) from range(3) where id > 1 limit 1) as c from ({CALL})",
+    f"with o as ({CALL}), names as (select distinct id from range(9) where id > 0) select o.* from o left join names using (id)",
+    f"select id, n, at, load, note, {ADDED}, upper(note) as loud from ({CALL})",
+    f"select * except (note) from ({CALL}) where true",
+    f"with o as ({CALL}) select *, 'from o where' as text from o -- where n > 1",
+    "with kept as (select * from {{ ref('events') }} where n > 0) {{ ordered('kept') }}",
+]
+WRONG = {
+    f"select * from ({CALL}) as o where verdict = 'released'": "has a `where`",
+    "select * from ({{ ordered(ref('events')) }}) where verdict = 'released'": "has a `where`",
+    f"with o as ({CALL}), final as (select * from o limit 5) select * from final": "has a `limit`",
+    f"select id, n, verdict, reason, release_position, _row_key, settled_run from ({CALL})": "leaves out _number",
+    f"select * except (_run) from ({CALL})": "leaves out _run",
+    f"select * except (note), upper(trim(note)) as loud from ({CALL})": "renames or converts note",
+}
+
+
+def write_project(user, texts):
+    (user.root / "macros").mkdir()
+    wrapper = CALL.replace("ref('events')", "relation")
+    (user.root / "macros/ordered.sql").write_text(f"{{% macro ordered(relation) %}}{wrapper}{{% endmacro %}}")
+    user.models(events=EVENTS, **{name: final_config() + text for name, text in texts.items()})
+
+
+def test_only_a_text_that_surely_loses_rows_is_refused(user):
+    wrong = {f"wrong_{index}": text for index, text in enumerate(WRONG)}
+    write_project(user, wrong | {f"right_{index}": text for index, text in enumerate(RIGHT)})
+    errors = user.errors("run", "--select", "events", *wrong)
+    assert [said for name, said in zip(wrong, WRONG.values(), strict=True) if said not in errors[name]] == []
+    assert len(user.dbt("compile", "--select", "right_*")) == len(RIGHT)
+
+
+def test_an_incremental_run_notices_lost_and_repeated_rows(user):
+    write_project(
+        user,
+        {
+            "listed": RIGHT[3],
+            "filtered": f"select o.* from ({CALL}) as o inner join range(3) as kept on o.n = kept.id",
+            "repeated": f"select o.* from ({CALL}) as o cross join range(2)",
+        },
+    )
+    user.dbt("run")
+    errors = user.errors("run", "--exclude", "events")
+    assert "The macro gave 2 rows in the last run, but repeated has 4" in errors.pop("repeated")
+    assert errors == {}
+    (warning,) = user.log
+    assert "The macro gave 2 rows in the last run, but filtered has 1" in warning

@@ -1,0 +1,38 @@
+"""The oracle's tables for a model of final verdicts, run after run."""
+
+from collections import Counter, defaultdict
+
+from tests.oracle.contract import Arrival, Ruleset, Run
+from tests.oracle.simulator import simulate
+from tests.support.plain_sequences import tables_of
+
+SECOND = 10**6
+VERDICTS = "place, verdict, reason, unix_micros(settled_at), release_position"
+
+
+def tables_after_runs(rule, runs, clocks_us, bake_times=None):
+    """For each run, the tables of the three macros. `runs` has the rows that land before each run."""
+    bakes = bake_times or [rule.get("bake_time")] * len(runs)
+    bakes = [bake and int(bake.removesuffix("s")) * SECOND for bake in bakes]
+    changes = [
+        None if bake == before else bake for before, bake in zip([bakes[0], *bakes], bakes, strict=False)
+    ]
+    ruleset = Ruleset(start=rule.get("start", 1), bake_time_us=bakes[0])
+    tables = [defaultdict(list) for _ in runs]
+    for id_ in {row[1] for rows in runs for row in rows}:
+        landed = [[row for row in rows if row[1] == id_] for rows in runs]
+        arrivals = [
+            tuple(Arrival(str(row[0]), row[2], row[3] * SECOND, None, *row[4:6]) for row in rows)
+            for rows in landed
+        ]
+        steps = [Run(*step) for step in zip(clocks_us, arrivals, changes, strict=True)]
+        for run, snapshot in enumerate(simulate(ruleset, steps).snapshots):
+            if rows := [row for rows in landed[: run + 1] for row in rows]:
+                for macro, of_sequence in tables_of(id_, rows, snapshot, ruleset.start).items():
+                    tables[run][macro] += of_sequence
+    return tables
+
+
+def assert_equal(found, wanted, what):
+    found, wanted = Counter(map(tuple, found)), Counter(wanted)
+    assert (sorted(found - wanted, key=str)[:4], sorted(wanted - found, key=str)[:4]) == ([], []), what
