@@ -15,7 +15,8 @@
         end)
     {%- endset -%}
     {%- do return(resequencer._conversion(type, {
-        '(tiny|small|big)?int': 'bigint(' ~ sql ~ ')',
+        'bigint': sql,
+        '(tiny|small)?int': 'bigint(' ~ sql ~ ')',
         'decimal[(][0-9]+,0[)]': 'try_cast(' ~ sql ~ ' as bigint)',
         '.*': of_text,
     })) -%}
@@ -69,6 +70,29 @@
     })) -%}
 {%- endmacro %}
 
+{% macro exact_boolean(sql, type=none) -%}
+    {%- do return(resequencer._conversion(type, {
+        'boolean': sql,
+        '.*': 'try_cast(' ~ resequencer._text_of(sql, type) ~ ' as boolean)',
+    })) -%}
+{%- endmacro %}
+
+{% macro is_empty(sql, type=none) -%}
+    {%- do return(resequencer._conversion(type, {
+        '\\w*int|decimal.*|float|double|boolean|date|timestamp\\w*': resequencer.operand(sql) ~ ' is null',
+        '.*': 'coalesce(' ~ resequencer._text_of(sql, type) ~ ", '') = ''",
+    })) -%}
+{%- endmacro %}
+
+{% macro always_fits_bigint(type) -%}
+    {%- do return(type in ['tinyint', 'smallint', 'int', 'bigint']) -%}
+{%- endmacro %}
+
+{% macro is_ordered_exactly(type) -%}
+    {#- Whether Spark can sort and hash the type, and tells all of its values apart. Other types must become text first. -#}
+    {%- do return(not modules.re.search('map<| collate | more field|(^|[<:,])(variant|interval|geo\\w+|udt|vector|matrix)\\b', type)) -%}
+{%- endmacro %}
+
 {% macro whole_number_types() -%}
     (tiny|small|big)?int|decimal[(][0-9]+,0[)]
 {%- endmacro %}
@@ -80,13 +104,17 @@
 
 {% macro _conversion(type, conversions) -%}
     {%- for pattern, sql in conversions.items() -%}
-        {%- if modules.re.fullmatch(pattern, type or '') -%}{%- do return(sql) -%}{%- endif -%}
+        {%- if modules.re.fullmatch('(?s)' ~ pattern, resequencer._plain_text_type(type)) -%}{%- do return(sql) -%}{%- endif -%}
     {%- endfor -%}
     {%- do return(none) -%}
 {%- endmacro %}
 
+{% macro _plain_text_type(type) -%}
+    {%- do return(modules.re.sub('^(var)?char[(][0-9]+[)]$', 'string', type or '')) -%}
+{%- endmacro %}
+
 {% macro _text_of(sql, type) -%}
-    {%- do return(resequencer.operand(sql) if type == 'string' else 'string(' ~ sql ~ ')') -%}
+    {%- do return(resequencer.operand(sql) if resequencer._plain_text_type(type) == 'string' else 'string(' ~ sql ~ ')') -%}
 {%- endmacro %}
 
 {% macro _microseconds_of_text(sql) -%}

@@ -25,12 +25,19 @@
     {%- do return([local_md5(varargs | string)[:7] | int(base=16), resequencer.definition_hash(*varargs)]) -%}
 {%- endmacro %}
 
-{% macro checksum_of(values) -%}
-    {#- SQL for a hash of values of any type. It has 36 bits, so that a sum over many rows does not overflow. -#}
+{% macro checksum_of(values, types={}) -%}
+    {#-
+        SQL for a hash of values of any type. It has 36 bits, so that a sum over many rows does not overflow.
+        A value with a known type may be hashed as it is. That gives another hash, so a stored checksum takes no `types`.
+    -#}
     shiftright(xxhash64(0
         {%- for value in values %},
+        {%- if value in types and resequencer.is_ordered_exactly(types[value]) and '<' not in types[value] %}
+                isnull({{ value }}), {{ value }}
+        {%- else %}
         isnull({{ value }}),
         binary(if(contains(typeof({{ value }}), '<'), {{ resequencer.exact_json('array(' ~ value ~ ')') }}, string({{ value }})))
+        {%- endif %}
         {%- endfor %}
     ), 28)
 {%- endmacro %}

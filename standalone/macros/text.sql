@@ -55,3 +55,9 @@
     {%- endfor -%}
     {%- do return(parts | join) -%}
 {%- endmacro %}
+
+{% macro first_not_null(values) -%}
+    {#- SQL for the first value that is not null. An entry that is none or false is left out. -#}
+    {%- set given = values | select | list -%}
+    {%- do return('coalesce(' ~ given | join(', ') ~ ')' if given | length > 1 else (given + ['bigint(null)']) | first) -%}
+{%- endmacro %}

@@ -37,11 +37,11 @@ def catch_mutants(user, wanted):
     (result,) = user.dbt("compile", "--select", "shorter")
     query = result.node.compiled_code
     for old, new in {
-        "if(is_new and arrived_us <": "if(false and arrived_us <",
-        "number <= highest_released or": "",
+        "stored is null and arrived_us <": "false and arrived_us <",
+        "when number <= highest_released": "when false",
         "released_count + accepted_count": "accepted_count",
-        "is_history or is_new or": "is_history or not is_stored or",
-        "earlier_ending,": "null,",
+        "or is_new or": "or stored is null or",
+        "coalesce(earlier_ending,": "coalesce(null,",
     }.items():
         assert old in query
         found = user.rows(f"select {VERDICTS} from ({query.replace(old, new)}) union all select {VERDICTS} from {{s}}.shorter where verdict <> 'pending'")  # fmt: skip

@@ -34,10 +34,12 @@ def differences(user, macro, query, expected):
 def test_random_sequences_agree_with_the_oracle(user, rule):
     events = draw_events(rule, 600)
     table, expected = user.append("events", COLUMNS, events), by_the_oracle(rule, events)
-    queries = user.compiled(*(call(macro, table, **ARGUMENTS, **RULES[rule]) for macro in SHOWN))
-    for macro, query in zip(SHOWN, queries, strict=True):
+    typed, untyped = [(macro, table) for macro in SHOWN], [("resequence", "'own'")]
+    queries = user.compiled(*(call(*one, **ARGUMENTS, **RULES[rule]) for one in typed + untyped))
+    assert ["string(given_number)" in query for query in queries[::3]] == [False, True]
+    for (macro, _), query in zip(typed + untyped, queries, strict=True):
         assert expected[macro]
-        assert differences(user, macro, query, expected) == []
+        assert differences(user, macro, f"with own as (table {user.schema}.events) {query}", expected) == []
 
 
 def test_the_comparison_catches_mutants(user):
@@ -45,7 +47,7 @@ def test_the_comparison_catches_mutants(user):
     table, expected = user.append("events", COLUMNS, events), by_the_oracle("both", events)
     (query,) = user.compiled(call("resequence", table, **ARGUMENTS, **RULES["both"]))
     for old, new in {
-        "<= arrived_us as is_late": "< arrived_us as is_late",
+        "<= arrived_us then false": "< arrived_us then false",
         "least(overtaken_us, arrived_us)": "arrived_us",
         "max(waits_until_us) over up_to": "waits_until_us",
         "was_held_at_ending or": "",

@@ -14,7 +14,7 @@
         names.last_run in types, 'old', table | string, 'a model of resequence with loaded_at and the same prefix'
     ) -%}
     {%- set row_key = names.row_key if names.row_key in types else '_row_key' -%}
-    {%- set rule = resequencer.ordering_rule(table, as_of=none, **given) -%}
+    {%- set rule = resequencer.with_input_types(resequencer.ordering_rule(table, as_of=none, **given), table, types) -%}
     {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
     {%- set stored = resequencer.newest_verdict_run(table, names) -%}
 
@@ -23,23 +23,26 @@
         Equal copies have no order, so the stored duplicate comes last. Otherwise they could swap their verdicts.
     -#}
     {%- set arrival_order = [
-        "bigint(substring_index(" ~ row_key ~ ", '-', 1))", resequencer.microseconds_of_time(rule.arrived_at),
+        "bigint(substring_index(" ~ row_key ~ ", '-', 1))", resequencer.microseconds_of_time(rule.arrived_at, rule.types.get(rule.arrived_at)),
     ] + rule.tiebreak + [
-        resequencer.exact_bigint('string(' ~ rule.number ~ ')'),
+        resequencer.exact_bigint(rule.number, rule.types.get(rule.number)),
         names.reason ~ " <=> 'duplicate'",
         "bigint(substring_index(" ~ row_key ~ ", '-', -1))",
     ] -%}
+    {%- set arrived_at = 'timestamp_micros(' ~ names.arrived_us ~ ')' -%}
     {%- set replayed = dict(
         rule,
-        arrived_at='timestamp_micros(' ~ names.arrived_us ~ ')',
+        arrived_at=arrived_at,
+        types=dict(rule.types, **{arrived_at: 'timestamp'}),
+        tie='input_row.row_key',
         tiebreak=arrival_order,
-        clock='timestamp_micros(' ~ (stored.clock_us or 0) ~ ')'
+        clock={'constant': 'timestamp_micros(' ~ (stored.clock_us or 0) ~ ')'}
     ) -%}
     {%- set new = resequencer._replay(table, replayed, names, row_key) -%}
 
     {#- Verdicts from under an earlier bake time would differ without any edit. So both sides are judged again. -#}
     {%- set is_replayed = stored.timers_from_us is not none and stored.definition == resequencer.hashes_of_rule(table, rule).definition -%}
-    {%- set old = resequencer._replay(table, dict(replayed, bake_us=stored.bake_us | tojson), names, row_key) if is_replayed -%}
+    {%- set old = resequencer._replay(table, dict(replayed, bake_us=stored.bake_us), names, row_key) if is_replayed -%}
     {%- set pairs -%}
         {%- if is_replayed %}
         select message, earlier.outcome as old, edited.outcome as new
@@ -60,13 +63,15 @@
             {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as stored_outcome
         )
     {%- endset -%}
+    with {{ resequencer.input_rows(table, rule, stored_row) }}
+    {{ resequencer.typed_rows(rule) }}
+    {{ resequencer.valid_rows(rule) }}
+    {{ resequencer.judged_rows('_valid_rows', rule) }}
+    _verdicts as (select {{ resequencer.verdict_columns('', 'accepted_count') }} from _judged)
     select
         row_key, to_json(label) as message, stored_outcome,
         {{ resequencer.verdict_outcome('verdict', 'reason', 'settled_at', 'release_position') }} as outcome
-    from (
-        select {{ resequencer.verdict_columns('', 'accepted_count') }}
-        from ({{ resequencer.judged_rows(resequencer.typed_rows(table, rule, stored_row), rule) }})
-    )
+    from _verdicts
 {%- endmacro %}
 
 {% macro _check_no_row_deleted(table, rule, names, row_key) -%}

@@ -28,6 +28,33 @@
     end
 {%- endmacro %}
 
+{% macro passed_load(loaded_at, type) -%}
+    {#- The load_for_cursor of loaded_at itself. `type` is its looked-up type, or none. -#}
+    {%- set load = resequencer.load_number(loaded_at, type) -%}
+    {%- if type == 'timestamp' -%}
+        {%- do return('if(' ~ resequencer.operand(loaded_at) ~ ' <= now(), ' ~ load ~ ', null)') -%}
+    {%- elif modules.re.fullmatch(resequencer.whole_number_types(), type or '') -%}
+        {%- do return(load) -%}
+    {%- endif -%}
+    {#- The lambda names the load, which is long SQL for text. -#}
+    transform(array({{ load }}), _load -> {{ resequencer.load_for_cursor('_load', resequencer.type_of_load(loaded_at, type)) }})[0]
+{%- endmacro %}
+
+{% macro is_time_of_query(loaded_at, type) -%}
+    {%- if type -%}
+        {{ resequencer.operand(loaded_at) }} = now()
+    {%- else -%}
+        typeof({{ loaded_at }}) = 'timestamp' and string({{ loaded_at }}) = string(now())
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro time_of_query_error() -%}
+    {%- do return(
+        'The argument loaded_at is the time of this query, so every run would store all rows again.'
+        ~ ' Fix: give a load time or a load number that is stored with each row.'
+    ) -%}
+{%- endmacro %}
+
 {% macro comparable_load(loaded_at, type) -%}
     {#- SQL that can be compared with a load_literal. Except for text, that is the column itself, so that Spark skips files. -#}
     {%- do return(resequencer.load_number(loaded_at) if resequencer.is_text_load(type) else resequencer.operand(loaded_at)) -%}

@@ -65,6 +65,7 @@
             min(load) as first_load,
             min_by(row_count, load) as first_load_rows,
             max({{ resequencer.load_for_cursor('load', 'load_type') }}) as newest_load,
+            max(load_type = 'timestamp' and load = unix_micros(now())) as is_time_of_query,
             sum(row_count) as row_count
         from (
             select load, load_type, count(*) as row_count

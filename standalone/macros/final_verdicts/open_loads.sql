@@ -8,7 +8,7 @@
     {#-
         Returns the cursor with these entries:
           unread_filter  the condition for the input rows that this run reads
-          open_loads     the query of the step `_open_loads`, if that condition needs it
+          open_loads     the step `_open_loads`, if that condition needs it
           rereads        whether the model may have rows that meet it
           is_fixed       whether the run stores exactly the load `reached`. Rows that land after the comparison then cannot move the cursor
           previous_load  the cursor before it last moved
@@ -48,8 +48,9 @@
 
 {% macro _with_first_load(relation, rule, cursor) -%}
     {%- set found = resequencer.check_skipped_loads(relation, rule.loaded_at, cursor) -%}
+    {%- do exceptions.raise_compiler_error(resequencer.time_of_query_error()) if found.is_time_of_query -%}
     {%- do return(dict(
-        resequencer.cursor_up_to(cursor, found.newest_load),
+        resequencer.cursor_up_to(cursor, found.newest_load), is_fixed=not resequencer.has_pre_hook(),
         first_load=found.first_load, first_load_rows=found.first_load_rows, previous_load=found.first_load
     )) -%}
 {%- endmacro %}
@@ -63,8 +64,9 @@
         {%- set is_compared = is_read ~ ' or ' ~ resequencer.is_from_cursor_on(stored.previous_load, cursor.type, rule.loaded_at, none) -%}
     {%- endif -%}
     {%- set lags = 'false' -%}
-    {%- if rule.given.as_of in [none, 'now'] and rule.given.bake_us is not none -%}
-        {%- set lags = resequencer.microseconds_of_time(rule.arrived_at) ~ ' < ' ~ (stored.clock_us - rule.given.bake_us) -%}
+    {%- if rule.clock.is_current_time and rule.bake_us is not none -%}
+        {%- set arrived_us = resequencer.microseconds_of_time(rule.arrived_at, rule.types.get(rule.arrived_at)) -%}
+        {%- set lags = arrived_us ~ ' < ' ~ (stored.clock_us - rule.bake_us) -%}
     {%- endif -%}
 
     {%- set query -%}
@@ -72,6 +74,7 @@
             sort_array(collect_list(if(is_read and is_open and load_range <> -1, struct(load_range, low, high), null))) as open_ranges,
             count_if(load_range = -1 and stored_rows > 0) > 0 as has_stored_above,
             max(newest_load) as newest_load,
+            max(high = unix_micros(now())) as is_time_of_query,
             sum(if(is_read, 0, greatest(input_rows - stored_rows, 0))) as skipped_rows,
             sum(if(is_read, greatest(lagging_rows - stored_rows, 0), 0)) as lagging_rows
         ) as compared
@@ -98,6 +101,7 @@
     {%- else -%}
         {%- set found = resequencer.check_skipped_loads(relation, rule.loaded_at, cursor, fix, {'compared': query}) -%}
     {%- endif -%}
+    {%- do exceptions.raise_compiler_error(resequencer.time_of_query_error()) if found.compared.is_time_of_query -%}
     {%- if found.compared.skipped_rows and not found.has_warned -%}
         {%- do resequencer.warn_of_input(
             'The run skips ' ~ found.compared.skipped_rows ~ ' rows without a verdict, because their ' ~ rule.loaded_at ~ ' is below '
@@ -114,12 +118,19 @@
 {%- endmacro %}
 
 {% macro _open_loads(relation, rule, cursor) -%}
-        select load_range
-        from (
-            {{ resequencer._rows_of_both(relation, rule, cursor, 'true', {}) | indent(4) }}
-        )
-        group by load_range
-        having {{ resequencer._is_open() }}
+    _load_checksums as (
+
+        -- One row per input row and per stored row. A range has the loads with about the same distance from the cursor.
+        {{ resequencer._rows_of_both(relation, rule, cursor, 'true', {}) }}
+
+    ),
+
+    _open_loads as (
+
+        -- The ranges in which the input has other rows than the model.
+        select load_range from _load_checksums group by load_range having {{ resequencer._is_open() }}
+
+    ),
 {%- endmacro %}
 
 {% macro _is_open() -%}
@@ -145,7 +156,7 @@
                 {%- for name, sql in more.items() %}
                 {{ sql[side] }} as {{ name }},
                 {%- endfor %}
-                {{ resequencer.load_number(rule.loaded_at, cursor.input_type) }} as load
+                {{ resequencer.load_number(rule.loaded_at, cursor.input_type) | indent(8) }} as load
             from {{ table }}{% if filter != 'true' %} where {{ filter }}{% endif %}
             {%- if loop.first %}
             union all

@@ -1,89 +1,90 @@
 {% macro open_rows_with_history(rule, previous_run) -%}
-    {#- The open rows in the columns of typed_rows. Beside them are the settled numbers of `_history`, which are not `is_open`. -#}
-    {%- set in_sequence = 'partition by sequence_hash, sequence_key' -%}
-    {%- set clock = previous_run.clock_us | tojson -%}
-    with _read_and_settled as (
+    {#- The steps up to `_open_rows`, which has the columns of `_valid_rows`. Beside the open rows are the settled numbers of `_history`. -#}
+    {%- set in_sequence, rereads = 'partition by sequence_hash, sequence_key', previous_run.cursor.rereads -%}
+    {%- set optional = {'load': resequencer.keeps_load(previous_run), 'is_last': rule.is_last, 'total': rule.total} -%}
+    {%- set of_row = ['input_row', 'clock_us', 'fault', 'stored'] + optional.items() | selectattr(1) | map('first') | list -%}
+    {%- set clock = previous_run.clock_us -%}
+    _read_and_settled as (
 
-        -- The union may widen the key's type, so its hash is computed again.
-        select *, {{ resequencer.hash_of_key('sequence_key') }} as sequence_hash
+        select *, {{ resequencer.sequence_hash(rule) }} as sequence_hash
         from (
-            select
-                sequence_key, number, arrived_us, false as is_history, is_stored, row_key, is_held, load, arrival,
-                if(is_stored and row_key is null, null, input_row) as input_row,
-                is_last, total, clock_us, fault, load_type,
-                null as highest_released, null as released_count, null as last_number, null as announced_us
-            from _read_rows
+            select sequence_key, number, arrived_us, null as history, arrival, {{ of_row | join(', ') }}
+            from {{ '_guarded_rows' if previous_run.is_guarded else '_valid_rows' }}
             union all
-            select
-                sequence_key, number, arrived_us, true as is_history, true as is_stored, null as row_key, false as is_held,
-                null as load, null as arrival, null as input_row,
-                null as is_last, null as total, null as clock_us, null as fault, null as load_type,
-                highest_released, released_count, last_number, announced_us
-            from _history
+            select sequence_key, number, arrived_us, history, null{{ ', null' * of_row | length }} from _history
         )
+        {%- if rereads %}
         distribute by sequence_hash, sequence_key
+        {%- endif %}
 
     ),
+    {%- if rereads %}
 
     _matched as (
 
         -- Each stored row accounts for one input row with its load, its number and all its values.
-        select
-            *,
-            sum(if(is_stored, -1, 1)) over (
-                {{ in_sequence }}, is_history, number, load, arrival.row_hash order by is_stored desc rows unbounded preceding
-            ) > 0 as is_unmatched
+        select *, sum(if(stored is null, 1, -1)) over equal > 0 as is_unmatched
         from _read_and_settled
+        window equal as ({{ in_sequence }}, number, load, {{ rule.tie }} order by stored is null rows unbounded preceding)
 
     ),
 
     _counted as (
 
         -- An edited input changes the values, so only the count decides how many rows are new. The unmatched ones are preferred.
-        select
-            *,
-            sum(if(is_stored, -1, 1)) over (
-                {{ in_sequence }}, is_history, number, load
-                order by is_stored desc, is_unmatched asc, arrival asc rows unbounded preceding
-            ) > 0 as is_new
+        select *, sum(if(stored is null, 1, -1)) over same_load > 0 as is_new
         from _matched
+        window same_load as (
+            {{ in_sequence }}, history is null, number, load
+            order by stored is null, is_unmatched, arrival, {{ rule.tie }} rows unbounded preceding
+        )
+
+    ),
+    {%- endif %}
+
+    _with_history as (
+
+        -- A new row counts from the previous run's clock, so that it cannot change the past. That is its effective arrival.
+        select
+            sequence_key, sequence_hash, number, arrival, {{ of_row | join(', ') }},
+            history is null as is_open,
+            {%- if clock is none %}
+            arrived_us,
+            {%- else %}
+            if(history is null and stored is null and arrived_us < {{ clock }}, {{ clock }}, arrived_us) as arrived_us,
+            {%- endif %}
+            if(history is null, coalesce(bigint(substring_index(stored.pending_key, '-', 1)), {{ previous_run.run + 1 }}), 0) as landed_run,
+            {%- if rule.has_last %}
+            max(history.last_number) over whole as last_number,
+            max(history.announced_us) over whole as announced_us,
+            {%- endif %}
+            max(history.highest_released) over whole as highest_released,
+            coalesce(max(history.released_count) over whole, 0) as released_count
+        {%- if rereads %}
+        from _counted
+        where history is not null or is_new or stored.pending_key is not null
+        {%- else %}
+        from _read_and_settled
+        {%- endif %}
+        window whole as ({{ in_sequence }})
 
     ),
 
-    _with_facts as (
+    _open_rows as (
 
+        -- Rows with one effective arrival are in the order of their runs.
         select
-            input_row, sequence_key, sequence_hash, number, is_last, total, fault, load_type, row_key, is_held, arrival,
-            if(is_new, load, null) as load,
-            not is_history as is_open,
-            -- The effective arrival: a new row counts from the stored clock, so that it cannot change the past.
-            if(is_new and arrived_us < {{ clock }}, {{ clock }}, arrived_us) as arrived_us,
-            greatest(clock_us, {{ clock }}) as clock_us,
-            case
-                when is_history then 0
-                when is_new then {{ previous_run.run + 1 }}
-                else bigint(substring_index(row_key, '-', 1))
-            end as landed_run,
-            max(highest_released) over whole as highest_released,
-            coalesce(max(released_count) over whole, 0) as released_count,
-            max(last_number) over whole as last_number,
-            max(announced_us) over whole as announced_us
-        from _counted
-        where is_history or is_new or row_key is not null
-        window whole as ({{ in_sequence }})
+            sequence_key, sequence_hash, number, arrived_us, is_open, highest_released, released_count, {{ of_row | join(', ') }},
+            {%- if rule.has_last %}
+            -- An earlier announcement comes before all of them. `if(false, …)` is a null of the right type.
+            if(last_number is null, null, struct(
+                struct(announced_us as us, 0L as landed_run, if(false, _with_history.arrival, null) as within_run) as arrival,
+                last_number as number
+            )) as earlier_ending,
+            {%- endif %}
+            struct(arrived_us as us, landed_run, arrival as within_run) as arrival
+        from _with_history
+        where is_open or number is not null
 
-    )
-
-    -- Rows with one effective arrival are in the order of their runs. An earlier announcement comes before all of them.
-    -- `if(false, …)` is a null of the right type.
-    select
-        input_row, sequence_key, sequence_hash, number, arrived_us, is_last, total, clock_us, fault,
-        load, load_type, row_key, is_held, is_open, highest_released, released_count,
-        struct(arrived_us as us, landed_run, arrival as within_run) as arrival,
-        if(last_number is null, null, struct(
-            struct(announced_us as us, 0L as landed_run, if(false, _with_facts.arrival, null) as within_run) as arrival,
-            last_number as number
-        )) as earlier_ending
-    from _with_facts
-    where is_open or number is not null
+    ),
 {%- endmacro %}

@@ -7,32 +7,36 @@
           timers_from_us  the moment after the clock at which the bake time last changed. No timer ends earlier
           cursor          see loads_to_read
           schema          see input_schema
-          earlier         the argument of judged_rows
+          rule            the rule with_input_types
+          is_guarded      whether the query must stop if no row is valid
     -#}
     {%- set names, hashes = resequencer.verdict_names(rule.prefix), resequencer.hashes_of_rule(relation, rule) -%}
     {%- do resequencer.check_first_build() -%}
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
-    {%- set is_fixed_clock = rule.given.as_of not in [none, 'now', 'newest'] and resequencer.can_be_queried(this, [rule.clock]) -%}
-    {%- set stored = resequencer.newest_verdict_run(this if names.last_run in types else none, names, is_fixed_clock and rule.clock) -%}
+    {%- set fixed_clock = not rule.clock.is_current_time and (rule.clock.constant or rule.clock.given) -%}
+    {%- set is_fixed_clock = fixed_clock and resequencer.can_be_queried(this, [fixed_clock]) -%}
+    {%- set stored = resequencer.newest_verdict_run(this if names.last_run in types else none, names, is_fixed_clock and fixed_clock) -%}
     {%- if stored.run -%}{%- do resequencer._check_continuation(stored, hashes, rule) -%}{%- endif -%}
 
     {%- set schema = resequencer.input_schema(relation, rule, names, types) -%}
+    {%- set rule = resequencer.with_input_types(rule, relation, schema.types) -%}
     {%- do resequencer.check_final_model(rule, names, schema.names) -%}
     {%- do resequencer.check_stored_rows(stored) -%}
-    {#- A failure is final, so a wrong argument stops the first run. read_rows makes this check for a CTE, and after a pre-hook. -#}
-    {%- if stored.run == 0 and not resequencer.is_partial_run() and not resequencer.has_pre_hook() -%}
-        {%- do resequencer.check_valid_rows(relation, rule, stops=resequencer.is_incremental_model(), is_first_run=true) -%}
-    {%- endif -%}
+    {#- A failure is final, so a wrong argument stops the first run. The query makes this check for a CTE, and after a pre-hook. -#}
+    {%- set is_checked = stored.run == 0 and not resequencer.is_partial_run() and not resequencer.has_pre_hook()
+        and resequencer.check_valid_rows(relation, rule, stops=resequencer.is_incremental_model(), is_first_run=true) -%}
+
+    {%- set load_type = rule.types.get(rule.loaded_at) -%}
     {%- set equal_runs = [stored] | selectattr('input_config_hash', 'eq', hashes.input_config_hash) | list -%}
-    {%- set load_type = resequencer.types_of_expressions(relation, [rule.loaded_at]).get(rule.loaded_at) -%}
     {%- set cursor = resequencer.stored_cursor(rule.loaded_at, none if rule.lookback == 'all' else rule.lookback, equal_runs, load_type) -%}
-    {%- set can_compare = load_type and resequencer.can_be_queried(relation, rule.sequence + [rule.number, rule.arrived_at]) -%}
+    {%- set can_compare = resequencer.can_be_queried(relation, rule.sequence + [rule.number, rule.arrived_at, rule.loaded_at]) -%}
     {%- set cursor = resequencer.loads_to_read(relation, rule, stored, cursor, can_compare) -%}
+    {#- The query converts the values after the union of new and stored rows, which may give them a third type. -#}
+    {%- set rule = rule if schema.has_stored_types else resequencer.with_input_types(rule, relation, {}) -%}
 
     {%- set timers_from_us = stored.timers_from_us -%}
-    {%- if stored.run and stored.bake_us != rule.given.bake_us -%}{%- set timers_from_us = stored.clock_us + 1 -%}{%- endif -%}
-    {%- set earlier = {'highest_released': 'highest_released', 'ending': 'earlier_ending', 'timers_from_us': timers_from_us} -%}
+    {%- if stored.run and stored.bake_us != rule.bake_us -%}{%- set timers_from_us = stored.clock_us + 1 -%}{%- endif -%}
 
     {%- do return({
         'exists': exists and names.last_run in types,
@@ -43,7 +47,8 @@
         'timers_from_us': timers_from_us,
         'cursor': cursor,
         'schema': schema,
-        'earlier': earlier if names.last_run in types else {},
+        'rule': rule,
+        'is_guarded': stored.run == 0 and resequencer.is_incremental_model() and not is_checked,
     }) -%}
 {%- endmacro %}
 

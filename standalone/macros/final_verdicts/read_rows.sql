@@ -1,55 +1,88 @@
 {% macro read_rows(relation, rule, previous_run) -%}
-    {#-
-        The columns of typed_rows, and these:
-          load, load_type  the row's load
-          is_stored        whether the row comes from the model
-          row_key          the key of a pending row
-          is_held          whether it waits for a lower number. Other pending rows wait for the clock
-    -#}
+    {#- The steps up to `_valid_rows`. A later run adds the column `stored`, which is null for a row of the input. -#}
     {%- set names, cursor, schema = previous_run.names, previous_run.cursor, previous_run.schema -%}
-    {%- set load = resequencer.load_number(rule.loaded_at, cursor.input_type) -%}
-    {%- set arrivals -%}
-        select {{ resequencer.microseconds_of_time(rule.arrived_at) }} as us from {{ relation }} where {{ cursor.unread_filter }}
-        {%- if previous_run.exists %}
-        union all
-        select {{ names.arrived_us }} from {{ this }} where {{ names.settled_run }} is null
+    {%- set keeps_load = resequencer.keeps_load(previous_run) -%}
+    {%- if cursor.open_loads -%}
+    {{ cursor.open_loads }}
+
+    {% endif -%}
+    _input_rows as (
+
+        {%- if cursor.unread_filter == 'true' %}
+
+        -- One row per input row, with the values of the arguments.
+        {%- else %}
+
+        -- The input's rows of the loads that may have rows without a verdict, with the values of the arguments.
         {%- endif %}
-    {%- endset -%}
-    {%- set rule = resequencer.with_clock(rule, 'select timestamp_micros(us) as at from (' ~ arrivals ~ ')') -%}
-    {%- set checked_load -%}
-        case
-            {{ resequencer.stop_at_changed_input(schema) }}
-            when typeof({{ rule.loaded_at }}) = 'timestamp' and {{ load }} = unix_micros(now()) then raise_error(
-                'The argument loaded_at is the time of this query, so every run would store all rows again.'
-                || ' Fix: give a load time or a load number that is stored with each row.'
-            )
-            else {{ load }}
-        end
-    {%- endset -%}
-    select * from ({{ resequencer.typed_rows(relation ~ ' where ' ~ cursor.unread_filter, rule, schema.input_row, {
-        'load': checked_load,
-        'load_type': resequencer.type_of_load(rule.loaded_at, cursor.input_type),
-        'is_stored': 'false',
-        'row_key': 'string(null)',
-        'is_held': 'false',
-    }) }})
-    {%- if previous_run.run == 0 and resequencer.is_incremental_model()
-        and (resequencer.has_pre_hook() or not resequencer.can_be_queried(relation)) %}
-    where not {{ resequencer.error_without_valid_rows(relation, rule) }}
-    {%- endif %}
+        select
+            {{ resequencer.given_values(rule, resequencer._stops(rule, previous_run)) }}
+            {%- if keeps_load %}
+            {{ rule.loaded_at }} as load,
+            {%- endif %}
+            {%- if previous_run.exists %}
+            null as stored,
+            {%- endif %}
+            {{ schema.input_row }} as input_row
+        from {{ relation }}
+        {%- if cursor.unread_filter != 'true' %}
+        where {{ cursor.unread_filter }}
+        {%- endif %}
+
+    ),
     {%- if previous_run.exists %}
-    union all
-    {#- Unlike the partition column `verdict`, `settled_run` lets Spark skip files for both conditions. #}
-    {%- set stored_rows -%}
-        {{ this }} where {{ (not resequencer.is_partial_run()) | lower }}
-        and ({{ names.settled_run }} is null or {{ cursor.unread_filter }})
-    {%- endset %}
-    {{ resequencer.typed_rows(stored_rows, dict(rule, arrived_at='timestamp_micros(' ~ names.arrived_us ~ ')'), schema.stored_row, {
-        'load': load,
-        'load_type': resequencer.type_of_load(rule.loaded_at, cursor.input_type),
-        'is_stored': 'true',
-        'row_key': 'if(' ~ names.settled_run ~ ' is null, ' ~ names.row_key ~ ', null)',
-        'is_held': names.reason ~ " in ('waiting_for_predecessor', 'baking')",
-    }) }}
+
+    _stored_rows as (
+
+        -- The model's pending rows{{ ', and its rows of those loads' if cursor.rereads }}. A held row waits for a lower number.
+        select
+            {{ resequencer.given_values(dict(rule, arrived_at='null')) }}
+            {%- if keeps_load %}
+            {{ rule.loaded_at }} as load,
+            {%- endif %}
+            struct(
+                {{ names.arrived_us }} as arrived_us,
+                {%- if cursor.rereads %}
+                if({{ names.settled_run }} is null, {{ names.row_key }}, null) as pending_key,
+                {%- else %}
+                {{ names.row_key }} as pending_key,
+                {%- endif %}
+                {{ names.reason }} in ('waiting_for_predecessor', 'baking') as is_held
+            ) as stored,
+            {{ schema.stored_row }} as input_row
+        from {{ this }}
+        {#- Unlike the partition column `verdict`, `settled_run` lets Spark skip files for both conditions. #}
+        {%- if resequencer.is_partial_run() %}
+        where false
+        {%- elif cursor.rereads %}
+        where {{ names.settled_run }} is null or {{ cursor.unread_filter }}
+        {%- else %}
+        where {{ names.verdict }} = 'pending'
+        {%- endif %}
+
+    ),
+
+    {{ resequencer.typed_rows(rule, '(select * from _input_rows union all select * from _stored_rows)', 'stored.arrived_us') }}
+    {%- else %}
+
+    {{ resequencer.typed_rows(rule) }}
     {%- endif %}
+
+    {% set kept = {'load': keeps_load, 'stored': previous_run.exists, 'given_number': previous_run.is_guarded} -%}
+    {{ resequencer.valid_rows(rule, kept.items() | selectattr(1) | map('first') | list, previous_run.clock_us) }}
+{%- endmacro %}
+
+{% macro keeps_load(previous_run) -%}
+    {#- The query needs each row's load to recognize a stored row, or to move the cursor. -#}
+    {%- do return((previous_run.exists and previous_run.cursor.rereads) or not previous_run.cursor.is_fixed) -%}
+{%- endmacro %}
+
+{% macro _stops(rule, previous_run) -%}
+    {#- Branches of a `case` over an input row, for the checks that no earlier query could make. -#}
+    {%- set cursor = previous_run.cursor -%}
+    {{ resequencer.stop_at_changed_input(previous_run.schema) | trim }}
+                {%- if not cursor.is_fixed and cursor.input_type in [none, 'timestamp'] %}
+                when {{ resequencer.is_time_of_query(rule.loaded_at, cursor.input_type) }}
+                    then raise_error('{{ resequencer.time_of_query_error() }}')
+                {%- endif %}
 {%- endmacro %}

@@ -2,6 +2,8 @@
     {#-
         Compares the input's columns with the stored ones, as the state tables do. It returns the `schema`:
           names                  the input's columns, if they are known. The stored names stand in for those of a CTE
+          types                  their types, if they are known
+          has_stored_types       whether the model stores them with those types
           input_row, stored_row  SQL for a struct of those columns, over the input and over the model
           checks                 the checks of schema_changes.sql that only the query can make
           listed_names           the names that a CTE is taken to have, if a further column must not be left out
@@ -11,7 +13,10 @@
         {%- do exceptions.raise_compiler_error('The input has a column ' ~ name ~ ", so give the argument prefix, such as 'seq_'.") -%}
     {%- endfor -%}
     {%- if names.last_run not in stored_types -%}
-        {%- do return({'names': input_types | list, 'input_row': 'struct(*)', 'checks': [], 'listed_names': []}) -%}
+        {%- do return({
+            'names': input_types | list, 'types': input_types, 'has_stored_types': true, 'input_row': 'struct(*)',
+            'checks': [], 'listed_names': [],
+        }) -%}
     {%- endif -%}
 
     {%- set stored_names = stored_types | list -%}
@@ -23,10 +28,11 @@
     {%- set columns = resequencer.named_columns(input_types | list or of_input) -%}
     {%- do resequencer.check_lost_columns(of_input, stored_types, columns) -%}
 
-    {%- set known_types, stored_row = {}, {} -%}
+    {%- set known_types, stored_row, retyped = {}, {}, [] -%}
     {%- for name in columns -%}
         {%- set value, type = resequencer.stored_column(name, stored_types), input_types.get(name, '') -%}
         {%- if type -%}{%- do known_types.update({columns[name]: type}) -%}{%- endif -%}
+        {%- do retyped.append(name) if type != stored_types.get(name, type) -%}
         {#- A union would match the fields of a struct by their order. JSON matches them by name. -#}
         {%- if 'struct<' in type and type != stored_types.get(name, type) and not resequencer.is_changed_by_json(type) -%}
             {%- set json = resequencer.exact_json('array(' ~ value ~ ')') -%}
@@ -38,6 +44,8 @@
     {%- set checks = resequencer.column_checks(columns, stored_types, 'by_name' if input_types else 'by_position') -%}
     {%- do return({
         'names': columns | list,
+        'types': input_types,
+        'has_stored_types': not retyped,
         'input_row': resequencer.struct_of(columns),
         'stored_row': resequencer.struct_of(stored_row),
         'checks': resequencer.check_known_types(checks, known_types),

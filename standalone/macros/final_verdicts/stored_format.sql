@@ -56,19 +56,22 @@
     }) -%}
 {%- endmacro %}
 
-{% macro facts_of_run(rule, previous_run) -%}
-    {#- SQL over judged_rows for `_last_run`. Only the clock and the load's type are not known before the query. -#}
-    to_json({{ resequencer.with_stored_keys(resequencer.run_fact_keys(), {
-        'definition': resequencer.struct_of(previous_run.hashes.definition),
-        'input_config_hash': previous_run.hashes.input_config_hash,
-        'loaded_at_hash': previous_run.hashes.loaded_at_hash,
-        'clock_us': 'clock_us',
-        'bake_us': rule.bake_us,
-        'timers_from_us': previous_run.timers_from_us | tojson,
-        'load_type': 'load_type',
-        'first_load': previous_run.cursor.first_load | tojson,
-        'first_load_rows': previous_run.cursor.first_load_rows | tojson,
-        'previous_load': previous_run.cursor.previous_load | tojson,
-        'row_count': 'null' if resequencer.model_is_bare_call() else '(select count_if(is_open) from _open_rows)',
-    }) }})
+{% macro facts_of_run(rule, previous_run, open_rows) -%}
+    {#- SQL over `_judged` for `_last_run`. Most facts are known before the query, so no row calls to_json. -#}
+    {%- set keys, cursor = resequencer.run_fact_keys(), previous_run.cursor -%}
+    {%- set known = {} -%}
+    {%- for name, value in dict(
+        previous_run.hashes, bake_us=rule.bake_us, timers_from_us=previous_run.timers_from_us, load_type=cursor.input_type,
+        first_load=cursor.first_load, first_load_rows=cursor.first_load_rows, previous_load=cursor.previous_load
+    ).items() if value is not none -%}
+        {%- do known.update({keys[name]: value}) -%}
+    {%- endfor -%}
+            '{{ tojson(known)[:-1] | replace(' ', '') }}'
+                {%- if not cursor.input_type %}
+                || ',"{{ keys.load_type }}":"' || typeof(load) || '"'
+                {%- endif %}
+                {%- if execute and not resequencer.model_is_bare_call() %}
+                || ',"{{ keys.row_count }}":' || (select count{{ '_if(is_open)' if previous_run.exists else '(*)' }} from {{ open_rows }})
+                {%- endif %}
+                || ',"{{ keys.clock_us }}":' || clock_us || '}'
 {%- endmacro %}

@@ -11,17 +11,25 @@
 {%- endmacro %}
 
 {% macro _stored_verdicts(relation, sequence, end, prefix) -%}
-    {#- The rows of a model of resequence with loaded_at, in the columns that rows_with_gaps needs. Nothing is judged again. -#}
+    {#- The rows of a model of resequence with loaded_at, as verdicts_for_gaps gives them. Nothing is judged again. -#}
     {%- do resequencer.check_relation_argument(relation) -%}
     {%- do resequencer.check_prefix(prefix) -%}
     {%- set names = resequencer.verdict_names(prefix) -%}
-    {%- do resequencer._check_model_of_verdicts(relation, sequence, names) -%}
-    with _stored as (
+    {%- set columns = resequencer.known_columns(relation) -%}
+    {%- do resequencer._check_model_of_verdicts(relation, columns, sequence, names) -%}
+    {%- do resequencer.check_end(end) -%}
+    {%- set end = none if end is none else end | string -%}
+    {%- set rule = resequencer.with_input_types({'sequence': sequence, 'end': end, 'tiebreak': [], 'clock': {}}, relation, columns) -%}
+    {%- set steps -%}
+    _stored_rows as (
 
+        -- One row per stored row.
         select
             {{ resequencer.sequence_key_of(sequence) }} as sequence_key,
-            {{ resequencer.lacks_sequence(sequence) }} as lacks_sequence,
-            {{ resequencer.expected_end(end) }} as given_end,
+            {%- if end %}
+            {{ resequencer.lacks_sequence(sequence, rule.types) }} as lacks_sequence,
+            {{ resequencer.expected_end(end, rule.types.get(end)) | indent(4) }} as expected_end,
+            {%- endif %}
             {{ names.number }} as number,
             {{ names.arrived_us }} as arrival,
             {{ names.verdict }} as verdict,
@@ -34,25 +42,37 @@
             {{ names.last_number }} as announced_last
         from {{ relation }}
 
-    )
+    ),
 
-    -- Number minus position stays the same while no number is skipped. The rows inside such a run may have been deleted.
-    select
-        *,
-        max(announced_last) over whole as last_announced,
-        max(if(announced_last is null, null, arrival)) over whole as announced_us,
-        if(release_position is null, number, max(number) over (
-            partition by sequence_hash, sequence_key, cast(number as decimal(20, 0)) - release_position
-        )) as reaches
-    from (select *, {{ resequencer.hash_of_key('sequence_key') }} as sequence_hash from _stored distribute by sequence_hash, sequence_key)
-    window whole as (partition by sequence_hash, sequence_key)
+    _hashed_rows as (
+
+        select *, {{ resequencer.sequence_hash(rule) }} as sequence_hash from _stored_rows distribute by sequence_hash, sequence_key
+
+    ),
+
+    _verdict_rows as (
+
+        -- Number minus position stays the same while no number is skipped. The rows inside such a run may have been deleted.
+        select
+            *,
+            max(announced_last) over whole as last_announced,
+            max(if(announced_last is null, null, arrival)) over whole as announced_us,
+            if(release_position is null, number, max(number) over (
+                partition by sequence_hash, sequence_key, cast(number as decimal(20, 0)) - release_position
+            )) as reaches
+        from _hashed_rows
+        window whole as (partition by sequence_hash, sequence_key)
+
+    ),
+    {%- endset -%}
+    {%- do return({'steps': steps, 'known': {'start': 'start', 'announced': true, 'end': end, 'total': true, 'deleted': true}}) -%}
 {%- endmacro %}
 
-{% macro _check_model_of_verdicts(relation, sequence, names) -%}
+{% macro _check_model_of_verdicts(relation, columns, sequence, names) -%}
     {#- Another `sequence` than the model's would mix the numbers of several sequences, and hide their gaps. -#}
     {%- if not resequencer.can_be_queried(relation) -%}{%- do return(none) -%}{%- endif -%}
     {%- do resequencer.check_argument(
-        names.last_run in resequencer.types_of_columns(relation), 'relation', relation | string,
+        names.last_run in columns, 'relation', relation | string,
         'a model of resequence with loaded_at and the same prefix'
     ) -%}
     {%- for row in run_query('select ' ~ names.last_run ~ ' from ' ~ relation ~ ' limit 1').rows -%}

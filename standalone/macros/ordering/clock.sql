@@ -1,5 +1,5 @@
 {% macro clock_of(as_of, max_lag) -%}
-    {#- SQL for as_of, which is a written time or already SQL. It is none for 'newest', because that depends on the rows. -#}
+    {#- The `clock` of a rule. It `follows_data`, or it is SQL: a `constant` timestamp, or a `given` value of any type. -#}
     {%- if max_lag is not none -%}
         {%- set lag_us = resequencer.microseconds_of_duration(max_lag) -%}
         {%- do resequencer.check_argument(
@@ -7,26 +7,50 @@
         ) -%}
         {%- do resequencer.check_argument(as_of == 'newest', 'as_of', as_of, "'newest' with max_lag") -%}
     {%- endif -%}
-    {%- if as_of == 'newest' -%}{%- do return(none) -%}{%- endif -%}
 
-    {%- set text = 'current_timestamp()' if as_of in [none, 'now'] else as_of | string | trim -%}
+    {%- set text = 'now' if as_of is none else as_of | string | trim -%}
     {%- set is_written = modules.re.fullmatch('[0-9]{4}-(0[1-9]|1[0-2])-[0-3][0-9]([T ][0-9][\\w:.+/ -]*)?', text) -%}
     {%- set is_sql = modules.re.match('(?i)current_|\\w*\\s*[(\'"]', text) -%}
     {%- do resequencer.check_argument(
-        is_written or is_sql, 'as_of', as_of, "'newest', a time such as '2026-01-31T12:00:00Z', or SQL for one"
+        is_written or is_sql or text in ['now', 'newest'], 'as_of', as_of, "'newest', a time such as '2026-01-31T12:00:00Z', or SQL for one"
     ) -%}
-    {%- do return("'" ~ text ~ "'" if is_written else text) -%}
+
+    {%- set is_exact = modules.re.fullmatch('[0-9-]{10}[T ][0-9]{2}:[0-9]{2}:[0-9.]+(Z|[+-][0-9]{2}:[0-9]{2})', text) -%}
+    {%- set constant = 'now()' if text == 'now' else "timestamp '" ~ text ~ "'" if is_exact else none -%}
+    {%- do return({
+        'follows_data': text == 'newest',
+        'is_current_time': text == 'now',
+        'max_lag_us': resequencer.microseconds_of_duration(max_lag),
+        'constant': constant,
+        'given': none if constant or text == 'newest' else "'" ~ text ~ "'" if is_written else text,
+    }) -%}
 {%- endmacro %}
 
-{% macro with_clock(rule, relation) -%}
-    {#- The rule, with the clock of as_of='newest' over these rows. Without an arrival, it lies before all valid times. -#}
-    {%- set newest -%}
-        (
-            select timestamp_micros(greatest(
-                max(if(us <= unix_micros(now()), us, null)), unix_micros(now()) - {{ rule.max_lag_us | tojson }}, -62135596800000000
-            ))
-            from (select {{ resequencer.microseconds_of_time('at') }} as us from ({{ relation }}))
-        )
-    {%- endset -%}
-    {%- do return(dict(rule, clock=rule.clock or newest)) -%}
+{% macro newest_clock(rule, earliest_us) -%}
+    _clock as (
+
+        -- The clock is the newest arrival that is not in the future. It never goes back.
+        select greatest(
+            max(if(arrived_us <= unix_micros(now()), arrived_us, null)),
+            {%- if rule.clock.max_lag_us is not none %}
+            unix_micros(now()) - {{ rule.clock.max_lag_us }}, -- max_lag
+            {%- endif %}
+            {%- if earliest_us is none %}
+            -62135596800000000 -- the year 1
+            {%- else %}
+            {{ earliest_us }} -- the previous run's clock
+            {%- endif %}
+        ) as clock_us
+        from _typed_rows
+
+    ),
+{%- endmacro %}
+
+{% macro clock_us(rule, earliest_us) -%}
+    {#- SQL over `_typed_rows`. -#}
+    {%- if rule.clock.follows_data -%}{%- do return('(select clock_us from _clock)') -%}{%- endif -%}
+    {%- set given = resequencer.microseconds_of_time('given_clock', rule.types.get(rule.clock.given)) -%}
+    {%- set checked = 'coalesce(' ~ given ~ ", raise_error('The argument as_of is not a valid time.'))" -%}
+    {%- set clock = 'unix_micros(' ~ rule.clock.constant ~ ')' if rule.clock.constant else checked -%}
+    {%- do return(clock if earliest_us is none else 'greatest(' ~ clock ~ ', ' ~ earliest_us ~ ')') -%}
 {%- endmacro %}

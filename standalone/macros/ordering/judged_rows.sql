@@ -1,98 +1,62 @@
-{% macro judged_rows(typed_rows, rule, earlier={}) -%}
+{% macro judged_rows(rows, rule, earlier=none) -%}
     {#-
-        The ordering rules (docs/how-it-works.md) as one query, with one shuffle and two sorts. `_us` is microseconds since 1970.
-        The CTEs begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
-        `earlier` has what earlier runs have settled, for final_verdicts. All three entries may be null:
-          highest_released  SQL for the sequence's highest released number
-          ending            SQL for its announced last number, in the type of `ending`
-          timers_from_us    the time before which no timer ends, because the bake time was another one
+        The ordering rules (docs/how-it-works.md) as steps up to `_judged`, with one shuffle and two sorts.
+        The steps begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
+          rows     the name of a step with the columns of `_valid_rows`
+          earlier  for a later run of final_verdicts, whose rows also have highest_released and earlier_ending.
+                   Its timers_from_us is the time before which no timer ends, because the bake time was another one
     -#}
     {%- set in_sequence = 'partition by sequence_hash, sequence_key' -%}
-    {%- set never = '9223372036854775807' -%}
-    {%- set highest_released = earlier.get('highest_released', 'bigint(null)') -%}
-    with _checked as (
-
-        -- One row per input row. A row announces the last number by its flag or by its total.
-        select
-            *,
-            coalesce(if(is_last, number, null), try_add({{ rule.start }}, total - 1)) as announced_last,
-            case
-                when arrived_us > clock_us then 'after_clock'
-                when fault is not null then fault
-                when number < {{ rule.start }} then 'before_start'
-                when is_last and number <> try_add({{ rule.start }}, total - 1) then 'last_conflict'
-            end as own_rejection
-        {%- if rule.start == 'lowest_number' %}
-        from (
-            select *, min(if(fault is null and arrived_us <= clock_us, number, null)) over ({{ in_sequence }}) as lowest_number
-            from ({{ typed_rows }})
-        )
-        {%- else %}
-        from ({{ typed_rows }})
-        {%- endif %}
-
-    ),
-
-    _announced as (
-
-        -- The first announcement of a sequence wins.
-        {%- set announcement = 'struct(arrival, announced_last as number)' %}
-        select
-            *,
-            {% if rule.has_last -%}
-            coalesce(
-                {{ earlier.get('ending', 'null') }},
-                min(if(own_rejection is null and announced_last is not null, {{ announcement }}, null)) over (
-                    {{ in_sequence }} order by number desc, arrival asc rows between unbounded preceding and unbounded following
-                )
-            ) as ending
-            {%- else -%}
-            if(false, {{ announcement }}, null) as ending
-            {%- endif %}
-        from _checked
-
-    ),
-
-    _bounded as (
-
-        select
-            *,
-            case
-                when own_rejection is not null then own_rejection
-                when announced_last <> ending.number then 'last_conflict'
-                when number > ending.number and arrival >= ending.arrival then 'after_last'
-            end as rejection,
-            -- The timer of a row above the last number is cancelled when that number becomes known.
-            ending is null or number <= ending.number
-            or {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= ending.arrival.us as has_timer
-        from _announced
-
-    ),
+    {%- set by_arrival = 'arrival asc, ' ~ rule.tie ~ ' asc' -%}
+    {%- set is_timed = 'rejection is null and has_timer' if rule.has_last else 'rejection is null' -%}
+    {%- set may_be_late = rule.bake_us is not none or earlier -%}
+    {{ resequencer._checked_rows(rows, rule, earlier, in_sequence) }}
 
     _compared as (
 
-        -- `higher` has the rows of higher numbers, and the earlier copies of this number.
-        {%- set overtaken_us = 'min(if(rejection is null and has_timer, arrived_us, null)) over higher' %}
+        -- `higher` has the rows of higher numbers, and the earlier copies of this number. The first of them has overtaken this row.
         select
             *,
             rejection is null and not min(if(rejection is null, number, null)) over higher <=> number as is_first_copy,
-            {{ overtaken_us }} as overtaken_us,
-            {% if rule.bake_us == 0 -%}
-            number <= {{ highest_released }} or (
-                min(if(rejection is null, arrival, null)) over higher < arrival
-                and {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= arrived_us
-            ) as is_late
-            {%- else -%}
-            number <= {{ highest_released }} or {{ resequencer._timer_end(overtaken_us, rule, earlier) }} <= arrived_us as is_late
+            {%- if rule.bake_us == 0 %}
+            min(if(rejection is null, arrival, null)) over higher < arrival as is_overtaken,
             {%- endif %}
-        from _bounded
-        window higher as ({{ in_sequence }} order by number desc, arrival asc rows between unbounded preceding and 1 preceding)
+            min(if({{ is_timed }}, arrived_us, null)) over higher as overtaken_us
+        from {{ '_bounded' if rule.has_last else '_checked' }}
+        window higher as (
+            {{ in_sequence }} order by number desc, {{ by_arrival }} rows between unbounded preceding and 1 preceding
+        )
 
     ),
 
     _accepted as (
 
-        select *, is_first_copy and is_late is not true as is_accepted from _compared
+        {%- if may_be_late %}
+
+        -- A first copy that is not accepted is late.
+        select
+            *,
+            case
+                when not is_first_copy then false
+                {%- if earlier %}
+                -- Late: an earlier run has released a higher number.
+                when number <= highest_released then false
+                {%- endif %}
+                {%- if rule.bake_us == 0 %}
+                -- Late: without a wait, a higher number is released as it arrives.
+                when is_overtaken and {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= arrived_us then false
+                {%- elif rule.bake_us %}
+                -- Late: when this row arrived, a higher number had already waited for the whole bake time.
+                when {{ resequencer._timer_end('overtaken_us', rule, earlier) }} <= arrived_us then false
+                {%- endif %}
+                else true
+            end as is_accepted
+        {%- else %}
+
+        -- Without a bake time, no row is late.
+        select *, is_first_copy as is_accepted
+        {%- endif %}
+        from _compared
 
     ),
 
@@ -103,13 +67,17 @@
             *,
             case
                 when not is_accepted then null
-                when number = coalesce(
-                    try_add(coalesce(max(if(is_accepted, number, null)) over lower, {{ highest_released }}), 1), {{ rule.start }}
-                ) then arrived_us
-                else coalesce({{ resequencer._timer_end('least(overtaken_us, arrived_us)', rule, earlier) }}, {{ never }})
+                when number = {{ resequencer._expected_number(rule, earlier) }} then arrived_us
+                {%- if rule.bake_us is none %}
+                else 9223372036854775807 -- forever
+                {%- else %}
+                else {{ resequencer._timer_end('least(overtaken_us, arrived_us)', rule, earlier) }}
+                {%- endif %}
             end as waits_until_us
         from _accepted
-        window lower as ({{ in_sequence }} order by number, arrival rows between unbounded preceding and 1 preceding)
+        window lower as (
+            {{ in_sequence }} order by number asc, {{ by_arrival }} rows between unbounded preceding and 1 preceding
+        )
 
     ),
 
@@ -119,12 +87,18 @@
         select
             *,
             max(waits_until_us) over up_to as ready_us,
-            count(waits_until_us) over up_to as accepted_count,
-            count(*) over up_to as row_count,
+            {%- if rule.start is none %}
             first(waits_until_us, true) over up_to as first_ready_us,
-            max(is_accepted and arrival >= ending.arrival) over up_to as was_held_at_ending
+            {%- endif %}
+            {%- if rule.has_last %}
+            max(is_accepted and arrival >= ending.arrival) over up_to as was_held_at_ending,
+            {%- endif %}
+            {%- if rule.loaded_at %}
+            count(*) over up_to as row_count,
+            {%- endif %}
+            count(waits_until_us) over up_to as accepted_count
         from _waiting
-        window up_to as ({{ in_sequence }} order by number, arrival rows unbounded preceding)
+        window up_to as ({{ in_sequence }} order by number asc, {{ by_arrival }} rows unbounded preceding)
 
     ),
 
@@ -136,28 +110,114 @@
             case
                 when rejection is not null then rejection
                 when not is_first_copy then 'duplicate'
-                when is_late then 'late'
+                {%- if may_be_late %}
+                when not is_accepted then 'late'
+                {%- endif %}
+                {%- if rule.has_last %}
                 when number > ending.number and (was_held_at_ending or ready_us > ending.arrival.us) then 'after_last'
-                when {{ rule.start }} is null and {{ highest_released }} is null and first_ready_us > clock_us then 'baking'
+                {%- endif %}
+                {%- if rule.start is none %}
+                when first_ready_us > clock_us{{ ' and highest_released is null' if earlier }} then 'baking'
+                {%- endif %}
                 when ready_us > clock_us then 'waiting_for_predecessor'
             end as reason
         from _ready
 
-    )
+    ),
 
-    select
-        *,
-        case
-            when reason is null then 'released'
-            when reason in ('waiting_for_predecessor', 'baking', 'after_clock') then 'pending'
-            when reason in ('late', 'duplicate', 'before_start', 'after_last') then 'bypass'
-            else 'failure'
-        end as verdict
-    from _explained
+    _judged as (
+
+        select
+            *,
+            case
+                when reason is null then 'released'
+                when reason in ('waiting_for_predecessor', 'baking', 'after_clock') then 'pending'
+                when reason in ('late', 'duplicate', 'before_start', 'after_last') then 'bypass'
+                else 'failure'
+            end as verdict
+        from _explained
+
+    ),
+{%- endmacro %}
+
+{% macro _checked_rows(rows, rule, earlier, in_sequence) -%}
+    {#- The steps that give each row its `rejection`. With start='auto', a total names no last number. -#}
+    {%- set by_flag = rule.is_last and 'if(is_last, number, null)' -%}
+    {%- set by_total = rule.total and rule.given.start != 'auto' and 'try_add(' ~ rule.start ~ ', total - 1)' -%}
+    {%- if rule.start == 'lowest_number' -%}
+    _started as (
+
+        select *, min(if(fault is null and arrived_us <= clock_us, number, null)) over ({{ in_sequence }}) as lowest_number
+        from {{ rows }}
+
+    ),
+
+    {% endif -%}
+    _checked as (
+
+        -- A rejected row has no effect on the others.
+        select
+            *,
+            {%- if rule.has_last %}
+            {{ resequencer.first_not_null([by_flag, by_total]) }} as announced_last,
+            {%- endif %}
+            case
+                when arrived_us > clock_us then 'after_clock'
+                when fault is not null then fault
+                {%- if rule.given.start != 'auto' %}
+                when number < {{ rule.start }} then 'before_start'
+                {%- endif %}
+                {%- if by_flag and by_total %}
+                when is_last and number <> {{ by_total }} then 'last_conflict'
+                {%- endif %}
+            end as {{ 'own_rejection' if rule.has_last else 'rejection' }}
+        from {{ '_started' if rule.start == 'lowest_number' else rows }}
+
+    ),
+    {%- if rule.has_last %}
+
+    _announced as (
+
+        -- The first announcement of the last number wins.
+        {%- set first = 'min(if(own_rejection is null and announced_last is not null, struct(arrival, announced_last as number), null))' %}
+        select *, {{ resequencer.first_not_null([earlier and 'earlier_ending', first ~ ' over whole']) }} as ending
+        from _checked
+        window whole as (
+            {{ in_sequence }} order by number desc, arrival asc, {{ rule.tie }} asc
+            rows between unbounded preceding and unbounded following
+        )
+
+    ),
+
+    _bounded as (
+
+        -- The timer of a row above the last number is cancelled when that number becomes known.
+        select
+            *,
+            case
+                when own_rejection is not null then own_rejection
+                when announced_last <> ending.number then 'last_conflict'
+                when number > ending.number and arrival >= ending.arrival then 'after_last'
+            end as rejection,
+            {%- if rule.bake_us is none %}
+            ending is null or number <= ending.number as has_timer
+            {%- else %}
+            ending is null or number <= ending.number
+            or {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= ending.arrival.us as has_timer
+            {%- endif %}
+        from _announced
+
+    ),
+    {%- endif %}
+{%- endmacro %}
+
+{% macro _expected_number(rule, earlier) -%}
+    {%- set previous = resequencer.first_not_null(['max(if(is_accepted, number, null)) over lower', earlier and 'highest_released']) -%}
+    {{ resequencer.first_not_null(['try_add(' ~ previous ~ ', 1)', rule.start]) }}
 {%- endmacro %}
 
 {% macro _timer_end(start_us, rule, earlier) -%}
-    {%- set end_us, from_us = start_us ~ ' + ' ~ rule.bake_us, earlier.get('timers_from_us') -%}
+    {%- set end_us, from_us = start_us ~ ' + ' ~ rule.bake_us, earlier.timers_from_us if earlier else none -%}
     {%- if from_us is none -%}
         {{ end_us }}
     {%- else -%}

@@ -3,19 +3,19 @@
     is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
-        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag
+        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag, end=end
     ) -%}
     {%- do resequencer.refuse_incremental_model('missing_numbers') -%}
+    {%- set rule = resequencer.with_input_types(rule, relation, resequencer.known_columns(relation)) -%}
     {%- set is_checked = resequencer.check_valid_rows(relation, rule, stops=true) and config.get('materialized') == 'table' -%}
-    {%- set stop = 'false' if is_checked else resequencer.error_without_valid_rows(relation, rule) -%}
 
-    {{ resequencer.gaps_per_sequence(resequencer.verdicts_for_gaps(relation, rule, end), rule.sequence, prefix, stop) }}
+    {{ resequencer.gaps_per_sequence(resequencer.verdicts_for_gaps(relation, rule, not is_checked), rule.sequence, prefix) }}
     {%- if end is not none and not rule.sequence and start != 'auto' %}
     union all
     -- An empty input lacks the whole range. The join gives `end` a row to be computed on.
     select {{ rule.start }} as range_start, expected_end as range_end, 'open' as status
     from (
-        select {{ resequencer.expected_end(end) }} as expected_end
+        select {{ resequencer.expected_end(rule.end, rule.types.get(rule.end)) }} as expected_end
         from (select 1 as _one_row) left join (select *, true as _has_row from {{ relation }} limit 1) on true
         where _has_row is null
     )
@@ -23,14 +23,27 @@
     {%- endif %}
 {%- endmacro %}
 
-{% macro gaps_per_sequence(verdicts, sequence, prefix, stop='false') -%}
-    {#- `stop` is SQL over the verdicts that is false, or raises an error. -#}
-    select
-        {% if sequence %}sequence_key.*,{% endif %}
-        bigint(gap.range_start) as {{ prefix }}range_start,
-        bigint(gap.range_end) as {{ prefix }}range_end,
-        if(gap.range_end < highest_released, 'skipped', 'open') as {{ prefix }}status
-    from ({{ resequencer.rows_with_gaps(verdicts) }})
-    lateral view explode(array(gap_below, gap_to_last)) gaps as gap
-    where gap is not null or {{ stop }}
+{% macro gaps_per_sequence(verdicts, sequence, prefix) -%}
+    select * from (
+    with {{ verdicts.steps }}
+
+    {{ resequencer.rows_with_gaps(verdicts.known) }}
+
+    _gaps as (
+
+        select
+            {%- if sequence %}
+            sequence_key.*,
+            {%- endif %}
+            bigint(gap.range_start) as {{ prefix }}range_start,
+            bigint(gap.range_end) as {{ prefix }}range_end,
+            if(gap.range_end < highest_released, 'skipped', 'open') as {{ prefix }}status
+        from _rows_with_gaps
+        lateral view explode(array(gap_below{{ ', gap_to_last' if resequencer.knows_last_number(verdicts.known) }})) gaps as gap
+        where gap is not null
+
+    )
+
+    select * from _gaps
+    )
 {%- endmacro %}

@@ -13,21 +13,25 @@
             'sequence': sequence, 'number': number, 'arrived_at': arrived_at, 'bake_time': bake_time, 'start': start,
             'is_last': is_last, 'total': total, 'tiebreak': tiebreak, 'prefix': prefix,
         }) -%}
-        {{- resequencer.final_verdicts(relation, rule, resequencer.previous_verdict_run(relation, rule)) -}}
+        {%- set previous_run = resequencer.previous_verdict_run(relation, rule) -%}
+        {{- resequencer.final_verdicts(relation, previous_run.rule, previous_run) -}}
     {%- else -%}
-        {{- resequencer._verdicts_of_whole_input(relation, rule) -}}
+        {%- set columns = resequencer.known_columns(relation) -%}
+        {%- set rule = resequencer.with_input_types(rule, relation, columns) -%}
+        {{- resequencer._verdicts_of_whole_input(relation, rule, columns) -}}
         {%- do resequencer.check_valid_rows(relation, rule) -%}
     {%- endif -%}
 {%- endmacro %}
 
 {% macro verdict_columns(prefix, position) -%}
-    {#- SQL over judged_rows: the input's columns, and the five that every resequence adds. -#}
-    input_row.*,
-    verdict as {{ prefix }}verdict,
-    reason as {{ prefix }}reason,
-    timestamp_micros(case verdict when 'released' then ready_us when 'pending' then null else arrived_us end) as {{ prefix }}settled_at,
-    if(verdict = 'released', {{ position }}, null) as {{ prefix }}release_position,
-    if(is_first_copy, greatest(arrived_us - overtaken_us, 0) div 1000, null) as {{ prefix }}lateness_ms
+    {#- SQL over `_judged`: the input's columns, and the five that every resequence adds. -#}
+            input_row.*,
+            verdict{{ ' as ' ~ prefix ~ 'verdict' if prefix }},
+            reason{{ ' as ' ~ prefix ~ 'reason' if prefix }},
+            timestamp_micros(case verdict when 'released' then ready_us when 'pending' then null else arrived_us end)
+                as {{ prefix }}settled_at,
+            if(verdict = 'released', {{ position }}, null) as {{ prefix }}release_position,
+            if(is_first_copy, greatest(arrived_us - overtaken_us, 0) div 1000, null) as {{ prefix }}lateness_ms
 {%- endmacro %}
 
 {% macro row_key_name(prefix) -%}
@@ -35,20 +39,35 @@
     {%- do return(prefix ~ '_row_key') -%}
 {%- endmacro %}
 
-{% macro _verdicts_of_whole_input(relation, rule) -%}
+{% macro _verdicts_of_whole_input(relation, rule, columns) -%}
+    {#- The outer select lets the user's own CTEs stand before the call. -#}
     {%- set row_key = resequencer.row_key_name(rule.prefix) -%}
-    {%- set rows = resequencer.rows_to_merge(relation, rule, rule.prefix, row_key) if resequencer.is_incremental_model() else relation -%}
-    {%- set rule = resequencer.with_clock(rule, 'select ' ~ rule.arrived_at ~ ' as at from ' ~ relation) -%}
-    select
-        {{ resequencer.verdict_columns(rule.prefix, 'accepted_count') }}
-        {%- if resequencer.is_incremental_model() or resequencer.is_incremental_run() %},
-        -- A new copy may take the key of another. No key ever vanishes, so a merge needs no delete.
-        -- With a collation, each spelling of a sequence counts its own copies.
-        {{ resequencer.row_key_of('sequence_key', 'number', 'row_number() over (
-            partition by sequence_hash, sequence_key, number,
-                if(' ~ resequencer.is_collated('sequence_key') ~ ', to_json(sequence_key), null)
-            order by arrival
-        )') }} as {{ row_key }}
-        {%- endif %}
-    from ({{ resequencer.judged_rows(resequencer.typed_rows(rows, rule), rule) }})
+    {%- set merged = resequencer.rows_to_merge(relation, rule, columns, row_key) if resequencer.is_incremental_model() else {} -%}
+    select * from (
+    with {{ resequencer.input_rows(relation, rule) }}
+
+    {{ resequencer.typed_rows(rule) }}
+
+    {% if merged.steps -%}
+    {{ merged.steps }}
+
+    {% endif -%}
+    {{ resequencer.valid_rows(rule, join=merged.get('join')) }}
+
+    {{ resequencer.judged_rows('_valid_rows', rule) }}
+
+    _verdicts as (
+
+        select
+            {{ resequencer.verdict_columns(rule.prefix, 'accepted_count') }}
+            {%- if resequencer.is_incremental_model() or resequencer.is_incremental_run() %},
+            -- A new copy may take the key of another. No key ever vanishes, so a merge needs no delete.
+            {{ resequencer.row_key_of(rule, 'sequence_key', 'number', resequencer.number_of_copy(rule)) | indent(4) }} as {{ row_key }}
+            {%- endif %}
+        from _judged
+
+    )
+
+    select * from _verdicts
+    )
 {%- endmacro %}

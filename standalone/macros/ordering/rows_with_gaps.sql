@@ -1,23 +1,32 @@
-{% macro rows_with_gaps(verdicts) -%}
+{% macro rows_with_gaps(known) -%}
     {#-
-        Adds the gaps between the first and the last number. A late number has arrived, so it is not missing.
-        A row has the `gap_below` its number. The final row of a sequence also has the `gap_to_last`.
-        `verdicts` is a query with the columns of verdicts_for_gaps.
+        The steps from `_verdict_rows` to `_rows_with_gaps`. A late number has arrived, so it is not missing.
+        `known` says which optional columns `_verdict_rows` has:
+          start      SQL for the first number, or none if the first released number is the start
+          announced  last_announced and announced_us: the last number that a row has announced, and when
+          end        expected_end: the argument end
+          total      unannounced_total and is_before_start
+          deleted    reaches: the highest number that has arrived together with this one. The rows in between may have been deleted
     -#}
     {%- set in_order = 'partition by sequence_hash, sequence_key order by number, arrival' -%}
-    with _ranged as (
+    {%- set has_last = resequencer.knows_last_number(known) -%}
+    _ranged as (
 
-        -- With start='auto', the first released number is the start. An announced last number comes before the expected one.
+        -- Each row gets the first and the last number of its sequence.
         select
             *,
-            coalesce(start, min(if(verdict = 'released', number, null)) over whole) as first_number,
-            coalesce(
-                last_announced,
-                max(if(lacks_sequence, null, given_end)) over whole,
-                max(if(is_before_start, try_add(start, unannounced_total - 1), null)) over whole
-            ) as last_number,
+            {%- if has_last %}
+            {{ resequencer.first_not_null([
+                known.announced and 'last_announced',
+                known.end and 'max(if(lacks_sequence, null, expected_end)) over whole',
+                known.total and known.start and 'max(if(is_before_start, try_add(' ~ known.start ~ ', unannounced_total - 1), null)) over whole',
+            ]) }} as last_number,
+            {%- endif %}
+            {{ resequencer.first_not_null([
+                known.start, (known.deleted or not known.start) and "min(if(verdict = 'released', number, null)) over whole"
+            ]) }} as first_number,
             max(if(verdict = 'released', number, null)) over whole as highest_released
-        from ({{ verdicts }})
+        from _verdict_rows
         window whole as ({{ in_order }} rows between unbounded preceding and unbounded following)
 
     ),
@@ -28,8 +37,8 @@
         select
             *,
             case
-                when is_first_copy and number between first_number and coalesce(last_number, number)
-                    then cast(reaches as decimal(20, 0))
+                when is_first_copy and number >= first_number{{ ' and number <= coalesce(last_number, number)' if has_last }}
+                    then cast({{ 'reaches' if known.deleted else 'number' }} as decimal(20, 0))
             end as received_up_to
         from _ranged
 
@@ -39,78 +48,106 @@
 
         select
             *,
-            coalesce(max(received_up_to) over ({{ in_order }} rows between unbounded preceding and 1 preceding) + 1, first_number)
-                as expected,
-            lead(sequence_hash) over ({{ in_order }}) is null as is_final_row
+            {%- if has_last %}
+            lead(sequence_hash) over ({{ in_order }}) is null as is_final_row,
+            {%- endif %}
+            coalesce(max(received_up_to) over lower + 1, first_number) as expected
         from _received
+        window lower as ({{ in_order }} rows between unbounded preceding and 1 preceding)
 
-    )
+    ),
 
-    select
-        *,
-        case
-            when received_up_to is not null and expected < number
-                then struct(expected as range_start, cast(number as decimal(20, 0)) - 1 as range_end)
-        end as gap_below,
-        case
-            when is_final_row and greatest(received_up_to + 1, expected) <= last_number
-                then struct(greatest(received_up_to + 1, expected) as range_start, last_number as range_end)
-        end as gap_to_last
-    from _expected
+    _rows_with_gaps as (
+
+        -- A row has the gap below its number.{{ ' The final row of a sequence also has the gap up to the last number.' if has_last }}
+        select
+            *,
+            {%- if has_last %}
+            case
+                when is_final_row and greatest(received_up_to + 1, expected) <= last_number
+                    then struct(greatest(received_up_to + 1, expected) as range_start, last_number as range_end)
+            end as gap_to_last,
+            {%- endif %}
+            case
+                when received_up_to is not null and expected < number
+                    then struct(expected as range_start, cast(number as decimal(20, 0)) - 1 as range_end)
+            end as gap_below
+        from _expected
+
+    ),
 {%- endmacro %}
 
-{% macro verdicts_for_gaps(relation, rule, end) -%}
-    {#-
-        Some columns of judged_rows, and those below. With all of them, Spark would infer constraints for minutes.
-        A model of final verdicts gives the same ones from its stored rows.
-          start, given_end              the arguments start and end. `start` is null for 'auto' with a bake time
-          unannounced_total             see that macro
-          last_announced, announced_us  the last number that a row has announced, and when
-          reaches                       the highest number that has arrived together with this one
-    -#}
-    {%- set total = rule.given.total -%}
-    {%- set rule = resequencer.with_clock(rule, 'select ' ~ rule.arrived_at ~ ' as at from ' ~ relation) -%}
-    {%- set typed = resequencer.typed_rows(relation, rule, more={
-        'given_end': resequencer.expected_end(end),
-        'given_total': 'nullif(' ~ resequencer.exact_bigint('string(' ~ (total or 'null') ~ ')') ~ ', 0)',
+{% macro knows_last_number(known) -%}
+    {%- do return(known.announced or known.end or (known.total and known.start)) -%}
+{%- endmacro %}
+
+{% macro verdicts_for_gaps(relation, rule, is_guarded=false) -%}
+    {#- Returns the `steps` from the input to `_verdict_rows`, and `known` for rows_with_gaps. A model of final verdicts gives the same. -#}
+    {%- set total = resequencer.unannounced_total(rule) -%}
+    {%- set end = rule.end and resequencer.expected_end('given_end', rule.types.get(rule.end)) -%}
+    {%- set kept = (['lacks_sequence', 'given_end'] if end else []) + (['given_number'] if is_guarded else []) -%}
+    {%- set steps -%}
+    {{ resequencer.input_rows(relation, rule) }}
+
+    {{ resequencer.typed_rows(rule) }}
+
+    {{ resequencer.valid_rows(rule, kept) }}
+
+    {% if is_guarded -%}
+    {{ resequencer.guarded_rows(rule) }}
+
+    {% endif -%}
+    {{ resequencer.judged_rows('_guarded_rows' if is_guarded else '_valid_rows', rule) }}
+
+    _verdict_rows as (
+
+        -- With all columns, Spark would infer constraints for minutes.
+        select
+            sequence_hash, sequence_key, number, arrival, verdict, is_first_copy, ready_us,
+            {%- if rule.start == 'lowest_number' %}
+            lowest_number,
+            {%- endif %}
+            {%- if rule.has_last %}
+            ending.number as last_announced,
+            ending.arrival.us as announced_us,
+            {%- endif %}
+            {%- if end %}
+            lacks_sequence,
+            {{ end | indent(4) }} as expected_end,
+            {%- endif %}
+            {%- if total %}
+            {{ total }} as unannounced_total,
+            reason <=> 'before_start' as is_before_start,
+            {%- endif %}
+            if(verdict = 'released', accepted_count, null) as release_position
+        from _judged
+
+    ),
+    {%- endset -%}
+    {%- do return({
+        'steps': steps,
+        'known': {'start': rule.start, 'announced': rule.has_last, 'end': rule.end, 'total': total, 'deleted': false},
     }) -%}
-    select
-        sequence_hash, sequence_key, lacks_sequence, number, arrival, verdict, is_first_copy, ready_us, fault, number_type, given_end,
-        {{ rule.start }} as start,
-        {{ resequencer.unannounced_total(rule, 'given_total') }} as unannounced_total,
-        ending.number as last_announced,
-        ending.arrival.us as announced_us,
-        if(verdict = 'released', accepted_count, null) as release_position,
-        reason <=> 'before_start' as is_before_start,
-        number as reaches
-    from ({{ resequencer.judged_rows(typed, rule) }})
 {%- endmacro %}
 
-{% macro unannounced_total(rule, total) -%}
+{% macro unannounced_total(rule) -%}
     {#-
-        SQL over judged_rows: the total of a row that cannot announce a last number. With start='auto', it still counts the parts.
+        SQL over `_judged`, or none: the total of a row that cannot announce a last number. With start='auto', it still counts the parts.
         A constant total also holds for a sequence whose rows all lie before the start.
     -#}
-    {%- if rule.given.start == 'auto' -%}
-        if(rejection is null, {{ total }}, null)
-    {%- elif modules.re.fullmatch('[0-9]+', rule.given.total | string) -%}
-        if(reason = 'before_start', {{ total }}, null)
-    {%- else -%}
-        bigint(null)
+    {%- if rule.total and rule.given.start == 'auto' -%}
+        {%- do return('if(rejection is null, total, null)') -%}
+    {%- elif modules.re.fullmatch('[0-9]+', rule.total or '') -%}
+        {%- do return("if(reason = 'before_start', total, null)") -%}
     {%- endif -%}
+    {%- do return(none) -%}
 {%- endmacro %}
 
-{% macro expected_end(end) -%}
-    {#- SQL over an input row for the argument `end`. -#}
-    {%- if end is none -%}{%- do return('bigint(null)') -%}{%- endif -%}
-    {%- do resequencer.check_argument(
-        (end is string and end | trim) or (end is integer and end is not boolean), 'end', end, 'a whole number, or SQL for one'
-    ) -%}
-    {%- do resequencer.check_argument(
-        not modules.re.match('[0-9]{4}-[0-9]{2}-[0-9]{2}', end | string), 'end', end, "a whole number, such as unix_date(date '2026-01-31')"
-    ) -%}
-    coalesce(
-        {{ resequencer.exact_bigint('string(' ~ end ~ ')') }},
-        if(({{ end }}) is null, null, raise_error('The argument end must be a whole number, but it is ' || string({{ end }}) || '.'))
-    )
+{% macro expected_end(sql, type) -%}
+    {#- SQL for the value of the argument `end`. -#}
+    {%- if resequencer.always_fits_bigint(type) -%}{%- do return('bigint(' ~ sql ~ ')') -%}{%- endif -%}
+        coalesce(
+            {{ resequencer.exact_bigint(sql, type) | indent(4) }},
+            if(({{ sql }}) is null, null, raise_error('The argument end must be a whole number, but it is ' || string({{ sql }}) || '.'))
+        )
 {%- endmacro %}

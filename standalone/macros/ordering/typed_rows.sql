@@ -1,60 +1,129 @@
-{% macro typed_rows(relation, rule, input_row='struct(*)', more={}) -%}
-    {#-
-        Each input row as the struct input_row, with the values that order it. `fault` names a missing or invalid value.
-        `more` has further columns as {name: SQL over the input}.
-    -#}
-    select
-        input_row, sequence_key, number, arrived_us, is_last, nullif(written_total, 0) as total, clock_us, lacks_sequence,
-        {%- for name in more %} {{ name }},{% endfor %}
-        -- Sorting by a hash first is faster.
-        {{ resequencer.hash_of_key('sequence_key') }} as sequence_hash,
-        -- The order of arrival. The row's hash makes every run choose the same one of two tied copies.
-        struct(arrived_us as us, tiebreak, number, xxhash64(string(input_row)) as row_hash) as arrival,
-        case
-            when is_last_text is not null and is_last is null then 'undecodable'
-            when total_text is not null and coalesce(written_total, -1) < 0 then 'undecodable'
-            when arrived_us is null then 'no_arrival_time'
-            when lacks_sequence then 'missing_sequence_id'
-            when coalesce(number_text, '') = '' then 'missing_key'
-            when number is null then 'invalid_key'
-        end as fault,
-        -- What an invalid number looks like, for the advice in an error. Text may have a date, too.
-        case
-            when number_text rlike '^[0-9]{4}-[0-9]{2}-[0-9]{2}$' then 'date'
-            when number_text rlike '^[0-9]{4}-[0-9]{2}-[0-9]{2}[T ]' then 'timestamp'
-            when number_text rlike '^-?[0-9]*[.][0-9]+$' then 'number'
-        end as number_type
-    from (
+{#- The steps from the input to `_valid_rows`. Each macro gives whole steps, and each step ends with a comma. -#}
+
+{% macro input_rows(relation, rule, input_row='struct(*)') -%}
+    _input_rows as (
+
+        -- One row per input row, with the values of the arguments.
+        select
+            {{ resequencer.given_values(rule) }}
+            {{ input_row }} as input_row
+        from {{ relation }}
+
+    ),
+{%- endmacro %}
+
+{% macro given_values(rule, stops='') -%}
+    {#- The start of a select list over the input. `stops` has branches of a `case` that raise an error. -#}
+            {{ rule.sequence_key }} as sequence_key,
+            {%- if stops | trim %}
+            case
+                {{ stops | trim }}
+                else {{ resequencer.lacks_sequence(rule.sequence, rule.types) }}
+            end as lacks_sequence,
+            {%- else %}
+            {{ resequencer.lacks_sequence(rule.sequence, rule.types) }} as lacks_sequence,
+            {%- endif %}
+            {{ rule.number }} as given_number,
+            {%- for name, sql in {
+                'given_time': rule.arrived_at, 'given_flag': rule.is_last, 'given_total': rule.total, 'given_end': rule.end,
+                'given_clock': rule.clock.given, 'tiebreak': rule.tiebreak and 'struct(' ~ rule.tiebreak | join(', ') ~ ')',
+            }.items() if sql %}
+            {{ sql }} as {{ name }},
+            {%- endfor %}
+{%- endmacro %}
+
+{% macro typed_rows(rule, rows='_input_rows', stored_us=none) -%}
+    {#- `stored_us` is SQL for an arrival that an earlier run has stored. -#}
+    {%- set types = rule.types -%}
+    {%- set time = resequencer.microseconds_of_time('given_time', types.get(rule.arrived_at)) if rule.arrived_at else '0L' -%}
+    _typed_rows as (
+
+        -- An invalid value becomes null. `_us` is microseconds since 1970.
         select
             *,
-            {{ resequencer.exact_bigint('number_text') }} as number,
-            {{ resequencer.exact_bigint('total_text') }} as written_total,
-            try_cast(is_last_text as boolean) as is_last,
-            {{ resequencer.microseconds_of_time('arrived_at') }} as arrived_us,
-            coalesce({{ resequencer.microseconds_of_time('clock') }}, raise_error('The argument as_of is not a valid time.')) as clock_us
-        from (
-            select
-                {{ input_row }} as input_row,
-                {{ rule.sequence_key }} as sequence_key,
-                {{ resequencer.lacks_sequence(rule.sequence) }} as lacks_sequence,
-                string({{ rule.number }}) as number_text,
-                string({{ rule.total }}) as total_text,
-                string({{ rule.is_last }}) as is_last_text,
-                {{ rule.arrived_at }} as arrived_at,
-                struct({{ rule.tiebreak | join(', ') or 'true' }}) as tiebreak,
-                {{ rule.clock }} as clock
-                {%- for name, sql in more.items() %},
-                {{ sql }} as {{ name }}
-                {%- endfor %}
-            from {{ relation }}
-        )
-    )
+            {{ resequencer.exact_bigint('given_number', types.get(rule.number)) | indent(4) }} as number,
+            {%- if rule.is_last %}
+            {{ resequencer.exact_boolean('given_flag', types.get(rule.is_last)) }} as is_last,
+            {%- endif %}
+            {%- if rule.total %}
+            {{ resequencer.exact_bigint('given_total', types.get(rule.total)) | indent(4) }} as total,
+            {%- endif %}
+            {%- if stored_us %}
+            coalesce({{ stored_us }}, {{ time | indent(4) }}) as arrived_us
+            {%- else %}
+            {{ time | indent(4) }} as arrived_us
+            {%- endif %}
+        from {{ rows }}
+
+    ),
+{%- endmacro %}
+
+{% macro valid_rows(rule, more=[], earliest_clock_us=none, join=none) -%}
+    {#- `more` has further columns of `_typed_rows` to keep, and `join` the rest of the `from` clause. -#}
+    {%- set kept = ['input_row', 'sequence_key', 'number', 'arrived_us'] + (['is_last'] if rule.is_last else []) + more -%}
+    {%- if rule.clock.follows_data -%}
+    {{ resequencer.newest_clock(rule, earliest_clock_us) }}
+
+    {% endif -%}
+    _valid_rows as (
+
+        -- `fault` names a missing or invalid value. `arrival` is the order of arrival. Sorting by a hash first is faster.
+        select
+            {{ kept | join(', ') }},
+            {%- if rule.total %}
+            nullif(total, 0) as total,
+            {%- endif %}
+            {{ resequencer.sequence_hash(rule) }} as sequence_hash,
+            {{ resequencer._arrival(rule) }} as arrival,
+            {{ resequencer.clock_us(rule, earliest_clock_us) | indent(4) }} as clock_us,
+            {{ resequencer.fault_of_row(rule) }} as fault
+        from _typed_rows
+        {%- if join %}
+        {{ join }}
+        {%- endif %}
+
+    ),
+{%- endmacro %}
+
+{% macro fault_of_row(rule) -%}
+    {#- SQL over `_typed_rows`. -#}
+    {%- set types = rule.types -%}
+            case
+                {%- if rule.is_last and types.get(rule.is_last) != 'boolean' %}
+                when given_flag is not null and is_last is null then 'undecodable'
+                {%- endif %}
+                {%- if rule.total and rule.start != 'lowest_number' %}
+                when given_total is not null and coalesce(total, -1) < 0 then 'undecodable'
+                {%- endif %}
+                {%- if rule.arrived_at %}
+                when arrived_us is null then 'no_arrival_time'
+                {%- endif %}
+                when lacks_sequence then 'missing_sequence_id'
+                when {{ resequencer.is_empty('given_number', types.get(rule.number)) }} then 'missing_key'
+                {%- if not resequencer.always_fits_bigint(types.get(rule.number)) %}
+                when number is null then 'invalid_key'
+                {%- endif %}
+            end
 {%- endmacro %}
 
 {% macro sequence_key_of(sequence) -%}
     struct({{ sequence | join(', ') or 'true' }})
 {%- endmacro %}
 
-{% macro lacks_sequence(sequence) -%}
-    {% for column in sequence %}coalesce(string({{ column }}), '') = '' or {% endfor %}false
+{% macro sequence_hash(rule) -%}
+    {%- do return('xxhash64(sequence_key)' if rule.has_plain_key else resequencer.hash_of_key('sequence_key')) -%}
+{%- endmacro %}
+
+{% macro lacks_sequence(sequence, types={}) -%}
+    {%- set conditions = [] -%}
+    {%- for sql in sequence -%}{%- do conditions.append(resequencer.is_empty(sql, types.get(sql))) -%}{%- endfor -%}
+    {%- do return(conditions | join(' or ') or 'false') -%}
+{%- endmacro %}
+
+{% macro _arrival(rule) -%}
+    {#- Of two tied copies, one that announces the last number comes first. judged_rows orders the others by their values. -#}
+    {%- set fields = ['arrived_us as us'] + (['tiebreak'] if rule.tiebreak else []) + ['number'] -%}
+    {%- do fields.append('is_last is not true as lacks_flag') if rule.is_last -%}
+    {%- do fields.append('if(total > 0, -total, 0) as by_total') if rule.total -%}
+    struct({{ fields | join(', ') }})
 {%- endmacro %}

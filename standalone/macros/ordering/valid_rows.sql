@@ -8,47 +8,60 @@
     {%- if not can_check(relation, expressions) -%}
         {%- do return(false) -%}
     {%- endif -%}
-    {%- set faults = resequencer._faults_of_rows(relation, rule) -%}
-    {%- set first = run_query('select ' ~ resequencer._advice(rule) ~ ' from (' ~ faults ~ ' limit 20)').rows | map(attribute=0) | list -%}
-    {%- if first and none not in first and not run_query(faults ~ ' where fault is null limit 1').rows -%}
+    {%- set checked = dict(rule, clock={}, tiebreak=[], end=none) -%}
+    {%- set faults -%}
+        with {{ resequencer.input_rows(relation, checked, 'null') }}
+        {{ resequencer.typed_rows(checked) }}
+        _faults as (select given_number, {{ resequencer.fault_of_row(rule) }} as fault from _typed_rows)
+    {%- endset -%}
+    {%- set first = run_query(faults ~ ' select ' ~ resequencer._advice(rule) ~ ' from _faults limit 20').rows | map(attribute=0) | list -%}
+    {%- if first and none not in first and not run_query(faults ~ ' select 1 from _faults where fault is null limit 1').rows -%}
         {%- if stops -%}{%- do exceptions.raise_compiler_error(first[0]) -%}{%- endif -%}
         {%- do resequencer.warn_of_input(first[0]) -%}
     {%- endif -%}
     {%- do return(true) -%}
 {%- endmacro %}
 
-{% macro error_without_valid_rows(relation, rule) -%}
-    {#- The same check within a query, for a CTE or for a view whose rows come later. It is SQL over judged_rows that is false or stops. -#}
-    if(
-        fault is not null and (select count(*) = 0 from ({{ resequencer._faults_of_rows(relation, rule) }} where fault is null limit 1)),
-        raise_error({{ resequencer._advice(rule) }}),
-        false
-    )
-{%- endmacro %}
+{% macro guarded_rows(rule) -%}
+    {#- The same check as a step, for a CTE or for a view whose rows come later. `_valid_rows` must have kept given_number. -#}
+    _guarded_rows as (
 
-{% macro _faults_of_rows(relation, rule) -%}
-    select fault, number_type from ({{ resequencer.typed_rows(relation, dict(rule, clock='now()', tiebreak=[])) }})
+        -- The query stops if no row is valid.
+        select *
+        from _valid_rows
+        where case
+            when fault is null or (select count(*) > 0 from (select 1 from _valid_rows where fault is null limit 1)) then true
+            else raise_error({{ resequencer._advice(rule) }})
+        end
+
+    ),
 {%- endmacro %}
 
 {% macro _advice(rule) -%}
-    {#- SQL over typed_rows for the error. It is null for a valid row. -#}
+    {#- SQL over fault and given_number for the error. It is null for a valid row. Text may have a date, too. -#}
     {%- set whole_numbers, number = 'give whole numbers in the argument number, such as ', rule.number -%}
     {%- set and_start = ". If they do not begin at 1, also give start='auto' or the first number." -%}
-    'No row of the input is valid. Fix: ' || case
-    {%- for condition, fix in {
-        "fault = 'no_arrival_time'":
-            'give a timestamp or ISO 8601 text in the argument arrived_at, such as timestamp_millis(' ~ rule.arrived_at ~ ').',
-        "fault = 'invalid_key' and number_type = 'date'": whole_numbers ~ 'unix_date(date(' ~ number ~ '))' ~ and_start,
-        "fault = 'invalid_key' and number_type = 'timestamp'":
-            whole_numbers ~ 'unix_seconds(timestamp(' ~ number ~ ')) div 3600 for hours' ~ and_start,
-        "fault = 'invalid_key' and number_type = 'number'": whole_numbers ~ 'round(' ~ number ~ ' * 10) for steps of 0.1' ~ and_start,
-        "fault = 'invalid_key'": whole_numbers ~ 'regexp_extract(' ~ number ~ ", '[0-9]+$', 0)" ~ and_start,
+    {%- set looks_like = "fault = 'invalid_key' and string(given_number) rlike " -%}
+    {%- set fixes = {
+        "fault = 'no_arrival_time'": rule.arrived_at
+            and 'give a timestamp or ISO 8601 text in the argument arrived_at, such as timestamp_millis(' ~ rule.arrived_at ~ ').',
         "fault = 'missing_key'": 'give a column that is not null or empty in the argument number.',
-        "fault = 'missing_sequence_id'": 'give columns that are not null or empty in the argument sequence.',
-        "fault = 'undecodable'": 'give a boolean in the argument is_last, and a positive whole number in the argument total.',
-    }.items() %}
-        {#- An apostrophe would need a backslash, which dbt-glue removes. #}
-        when {{ condition }} then concat_ws(char(39), {{ resequencer.text_literals(fix.split("'")) }})
-    {%- endfor %}
-    end
+        "fault = 'missing_sequence_id'": rule.sequence and 'give columns that are not null or empty in the argument sequence.',
+        "fault = 'undecodable'": (rule.is_last or rule.total)
+            and 'give a boolean in the argument is_last, and a positive whole number in the argument total.',
+    } -%}
+    {%- do fixes.update({
+        looks_like ~ "'^[0-9]{4}-[0-9]{2}-[0-9]{2}$'": whole_numbers ~ 'unix_date(date(' ~ number ~ '))' ~ and_start,
+        looks_like ~ "'^[0-9]{4}-[0-9]{2}-[0-9]{2}[T ]'":
+            whole_numbers ~ 'unix_seconds(timestamp(' ~ number ~ ')) div 3600 for hours' ~ and_start,
+        looks_like ~ "'^-?[0-9]*[.][0-9]+$'": whole_numbers ~ 'round(' ~ number ~ ' * 10) for steps of 0.1' ~ and_start,
+        "fault = 'invalid_key'": whole_numbers ~ 'regexp_extract(' ~ number ~ ", '[0-9]+$', 0)" ~ and_start,
+    }) if not resequencer.always_fits_bigint(rule.types.get(number)) -%}
+    'No row of the input is valid. Fix: ' || case
+                {%- for condition, fix in fixes.items() if fix %}
+                {#- An apostrophe would need a backslash, which dbt-glue removes. #}
+                when {{ condition }}
+                    then concat_ws(char(39), {{ resequencer.text_literals(fix.split("'")) }})
+                {%- endfor %}
+            end
 {%- endmacro %}
