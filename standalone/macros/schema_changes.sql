@@ -1,18 +1,22 @@
 {#-
-    A merge casts each value to the stored type, and the input may no longer have the stored rows. So a changed type stops the run.
+    A merge casts each value to the stored type, and the input may no longer have the stored rows. So the run stops if a value would change.
     A `check` has these entries:
       sql     the expression over the input whose type it checks
       stored  the stored type
       fits    a macro that gives SQL for whether a type can continue the stored one
       name, fix  the words of the error
+    A check whose values may be converted (converted_values.sql) also has these:
+      column, read_back  the column's name, and the argument of column_checks
+      cast_from          the input's type, if it is known and does not fit
 -#}
 
-{% macro column_checks(columns, stored_types, read_back='by_name') -%}
+{% macro column_checks(columns, stored_types, read_back='by_name', convertible=[]) -%}
     {#-
         The checks of the columns {name: SQL} that the model stores. `read_back` says how the caller reads stored values:
           by_position  as they are
           by_name      the same, but it matches the fields of a struct by name
           as_json      all through JSON, into the input's types
+        The columns named in `convertible` may have a type that does not fit. The caller must select them through in_stored_types.
     -#}
     {%- set fits = {
         'by_position': resequencer._fits_by_position, 'by_name': resequencer._fits_by_name, 'as_json': resequencer._fits_as_json,
@@ -25,6 +29,7 @@
             {%- do checks.append({
                 'sql': sql, 'stored': type, 'fits': fits, 'name': 'The column ' ~ name,
                 'fix': "cast it to the stored type in the input, or change the model's column as docs/schema-changes.md shows.",
+                'column': name if name in convertible else none, 'read_back': read_back,
             }) -%}
         {%- endfor -%}
     {%- endfor -%}
@@ -32,24 +37,44 @@
 {%- endmacro %}
 
 {% macro check_known_types(checks, input_types) -%}
-    {#- Stops at a changed type. `input_types` has the known types as {SQL: type}. Returns the checks that only the query can make. -#}
-    {%- set branches = [] -%}
+    {#-
+        Stops at a type that cannot continue the stored one. `input_types` has the known types as {SQL: type}.
+        Returns the checks that only the query can make: those of unknown types, and those of values that need a cast.
+    -#}
+    {%- set changed, items = [], [] -%}
     {%- for check in checks if check.sql in input_types and input_types[check.sql] != check.stored -%}
         {%- set type = resequencer.sql_text(input_types[check.sql]) -%}
-        {%- do branches.append('if(' ~ check.fits(type, check.stored) ~ ', null, ' ~ resequencer._type_error(check, type) ~ ')') -%}
+        {%- do changed.append(check) -%}
+        {%- do items.append(
+            'if(' ~ check.fits(type, check.stored) ~ ", '', " ~ resequencer._type_error(check, type) ~ ') as error_' ~ loop.index
+        ) -%}
     {%- endfor -%}
-    {%- if branches -%}
-        {%- set error = run_query('select concat_ws(char(10), ' ~ branches | join(', ') ~ ')').rows[0][0] -%}
-        {%- if error -%}{%- do exceptions.raise_compiler_error(error) -%}{%- endif -%}
-    {%- endif -%}
-    {%- do return(checks | rejectattr('sql', 'in', input_types) | list) -%}
+
+    {%- set remaining, errors = checks | rejectattr('sql', 'in', input_types) | list, [] -%}
+    {%- for check, error in zip(changed, run_query('select ' ~ items | join(', ')).rows[0] if items else []) if error -%}
+        {%- if check.column and resequencer.can_cast_values(input_types[check.sql], check.stored) -%}
+            {%- do remaining.append(dict(check, cast_from=input_types[check.sql])) -%}
+        {%- else -%}
+            {%- do errors.append(error) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- if errors -%}{%- do exceptions.raise_compiler_error(errors | join('\n')) -%}{%- endif -%}
+    {%- do return(remaining) -%}
 {%- endmacro %}
 
 {% macro stop_at_changed_types(checks) -%}
-    {#- The same checks as branches of a `case` over the input, for a CTE. Spark evaluates them once, while it plans the query. -#}
+    {#- The remaining checks as branches of a `case` over the input. Spark drops the branches of a type that fits, while it plans. -#}
     {%- for check in checks %}
     {%- set type = 'typeof(' ~ check.sql ~ ')' %}
+    {%- set by_union = check.column and resequencer.conversion_by_union(check) %}
+    {%- if check.cast_from %}
+    when not {{ resequencer.survives_cast(check) }} then raise_error({{ resequencer._type_error(check, type, names_value='true') }})
+    {%- elif by_union %}
+    when not ({{ check.fits(type, check.stored) }} or ({{ by_union.is_safe }} and {{ by_union.keeps_value }}))
+        then raise_error({{ resequencer._type_error(check, type, names_value=by_union.is_safe) }})
+    {%- else %}
     when not {{ check.fits(type, check.stored) }} then raise_error({{ resequencer._type_error(check, type) }})
+    {%- endif %}
     {%- endfor %}
 {%- endmacro %}
 
@@ -96,9 +121,14 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro _type_error(check, type) -%}
+{% macro _type_error(check, type, names_value=none) -%}
+    {#- `names_value` is SQL for whether the row's value is the reason. -#}
     {{ resequencer.sql_text(check.name ~ ' has changed its type to ') }} || {{ type }}
-    || {{ resequencer.sql_text(', but ' ~ model.name ~ ' stores ' ~ check.stored ~ '. Fix: ' ~ check.fix) }}
+    || {{ resequencer.sql_text(', but ' ~ model.name ~ ' stores ' ~ check.stored) }}
+    {%- if names_value %}
+    || if({{ names_value }}, ', which would change the value ' || left(string({{ check.sql }}), 100), '')
+    {%- endif %}
+    || {{ resequencer.sql_text('. Fix: ' ~ check.fix) }}
 {%- endmacro %}
 
 {% macro _fits_as_json(type, stored) -%}

@@ -10,6 +10,30 @@ from tests.support.user_project import FILE_FORMAT, call, merged_by
 STATE = {"key": "id", "order_by": "n", "loaded_at": "load"}
 HISTORY = ["id", "version_number"]
 
+# A column's stored value, its next value in another type, and both as the model then has them.
+CONVERTED = {
+    "code": ("'007'", "8", ["007", "8"]),
+    "day": ("timestamp '2026-01-01 10:00:00'", "date '2026-01-02'", ["2026-01-01 10:00:00", "2026-01-02 00:00:00"]),
+    "wall": ("timestamp '2026-01-01 10:00:00'", "timestamp_ntz '2026-01-02 11:00:00'", ["2026-01-01 10:00:00", "2026-01-02 11:00:00"]),
+    "whole": ("0.5D", "3L", ["0.5", "3.0"]),
+    "cents": ("0.125D", "cast(0.1 as decimal(10,2))", ["0.125", "0.1"]),
+    "places": ("cast(1.5 as decimal(10,2))", "cast(2.25 as decimal(12,4))", ["1.50", "2.25"]),
+    "huge": ("9007199254740993", "2D", ["9007199254740993", "2"]),
+    "absent": ("1", "string(null)", ["1", None]),
+}  # fmt: skip
+SAFE_IN_CTE = ["day", "wall", "whole", "cents", "places"]
+# A stored value, and a next one that the stored type would change.
+CHANGED = {
+    "rounds": ("cast(1.5 as decimal(10,2))", "0.0049"),
+    "zeros": ("7", "'007'"),
+    "digits": ("0.5D", "9007199254740993"),
+    "largest": ("0.5D", "9223372036854775807"),
+}
+
+
+def values_of(columns, run):
+    return ", ".join(f"{values[run]} as {name}" for name, values in columns.items())
+
 
 def land(user, **rows):
     """Leaves one row in each input."""
@@ -34,6 +58,7 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         nested="1 as n, 1 as load, struct('Oslo' as city, 150 as zip) as address, 'a@x' as Email, 5000000000 as big",
         retyped="1767225600000 as n, 1 as load, 1 as qty",
         longer="1 as n, 1 as load, 1 as part, 1.25 as price",
+        converted=f"1 as n, 1 as load, '1' as tag, {values_of(CONVERTED | CHANGED, 0)}",
     )
     user.models(
         customers=of_table(user, "customers"),
@@ -45,6 +70,15 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         + call("state_history", f"'{user.schema}.longer_input'", **STATE | {"key": "part"}),
         overflows=of_table(user, "longer", columns={"part": "part * if(load = 1, 1, 2000000000) * load"}),
         widened=of_cte(user, "retyped", order_by="load", columns=["qty"]),
+        converted=merged_by(["tag", "version_number"])
+        + call(
+            "state_history",
+            f"'{user.schema}.converted_input'",
+            **STATE | {"key": "tag"},
+            columns=[*CONVERTED],
+        ),
+        converted_cte=of_cte(user, "converted", columns=SAFE_IN_CTE),
+        rounds=of_table(user, "converted", columns=["rounds"]),
     )
     user.dbt("run")
 
@@ -54,6 +88,7 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         nested="2 as load, 2 as n, struct(3000 as zip, 'Bern' as city) as address, 'b@x' as email, 7 as big",
         retyped="timestamp '2026-01-02' as n, 2 as load, 2.75D as qty",
         longer="2L as n, 2 as load, 1L as part, cast(2.5 as decimal(20,1)) as price",
+        converted=f"2 as n, 2 as load, 1 as tag, {values_of(CONVERTED | CHANGED, 1)}",
     )
     user.models(cased=of_cte(user, "nested").replace("*", "id, n, load, address, email"))
     errors = user.errors("run")
@@ -66,7 +101,12 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
     )
     assert len(errors.pop("retyped").splitlines()) < 12
     assert re.search("(?s)OVERFLOW.*`part`", errors.pop("overflows"))
+    assert "stores decimal(10,2), which would change the value 0.0049. Fix" in errors.pop("rounds")
     assert errors == {}
+    for model, names in {"converted": CONVERTED, "converted_cte": SAFE_IN_CTE}.items():
+        texts = ", ".join(f"string({name})" for name in names)
+        columns = zip(*user.rows(f"select {texts} from {{s}}.{model} order by version_number"), strict=True)
+        assert [list(one) for one in columns] == [CONVERTED[name][2] for name in names]
     assert user.rows("select valid_from, valid_to, string(price) from {s}.longer order by n") == [
         (1, 2, "1.25"),
         (2, None, "2.50"),
@@ -106,6 +146,8 @@ def test_rarer_changes_of_a_column(user):
         lost="1 as n, 1 as load, 'f' as fax",
         text="'2026-01-01 00:00:00' as n, 1 as load",
         narrow="1 as n, 1 as load, 0.0049 as price, array(1L) as sizes, date '2026-01-01' as day",
+        converted=f"1 as n, 1 as load, {values_of(CONVERTED | CHANGED, 0)}",
+        places="1 as n, 1 as load, 1.25 as price",
     )
     events = user.append("events", "value string", [(event("c", 1, id=1, qty=1),)])
 
@@ -126,6 +168,9 @@ def test_rarer_changes_of_a_column(user):
         narrow=of_table(user, "narrow", columns=["price", "sizes"], track=["sizes"]),
         rounded=of_cte(user, "narrow"),
         dated=of_table(user, "narrow", columns=["id"], changed_at="day"),
+        **{name: of_table(user, "converted", columns=[name]) for name in CHANGED},
+        **{f"{name}_cte": of_cte(user, "converted", columns=[name]) for name in [*CHANGED, "huge", "code"]},
+        places=of_cte(user, "places"),
     )
     with user.release("cc338f32"):
         user.dbt("run")
@@ -138,8 +183,11 @@ def test_rarer_changes_of_a_column(user):
         text="timestamp '2026-01-02' as n, 2 as load",
         narrow="2 as n, 2 as load, 0.5 as price, array(1) as sizes, now() as day",
         mapped="2 as n, 2 as load, struct('Bern' as city, '3000' as zip) as address, 'gold' as tier",
+        converted=f"2 as n, 2 as load, {values_of(CONVERTED | CHANGED, 1)}",
+        places="2 as n, 2 as load, 2.5000 as price",
     )
     with_map = of_cte(user, "mapped", {"on_schema_change": "append_new_columns"}, ", map(1, 2) as pairs")
+    user.append("events", "value string", [(event("u", 2, id=1, qty="AOE="),)])
     user.models(mirror=mirror("numeric(12,2)"), with_map=with_map)
     errors = user.errors("run")
     for model, said in {
@@ -151,9 +199,14 @@ def test_rarer_changes_of_a_column(user):
         "with_map": "The input has the new column tier",
         "rounded": "The column price has changed its type to decimal(1,1)",
         "dated": "The order value day has changed its type to timestamp",
-        "mirror": "The column qty has changed its type to decimal(12,2)",
+        "mirror": "The column qty has changed its type to decimal(12,2), but mirror stores int, which would change the value 2.25",
+        **{name: "would change the value " + values[1].strip("'") for name, values in CHANGED.items()},
+        **{f"{name}_cte": f"The column {name} has changed its type" for name in [*CHANGED, "huge"]},
     }.items():
         assert said in errors[model]
+    is_ansi = user.spark.conf.get("spark.sql.ansi.enabled") == "true"
+    assert user.rows("select code from {s}.code_cte order by 1") == [("007",), ("8",)][: 1 if is_ansi else 2]
+    assert user.rows("select string(price) from {s}.places order by n") == [("1.25",), ("2.50",)]
 
     assert user.rows("select string(price), _remembered like '%0.0049%' from {s}.narrow") == [
         ("0.5000", True)

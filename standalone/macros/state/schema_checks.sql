@@ -1,7 +1,7 @@
 {% macro check_state_schema(spec, feed, previous_run) -%}
     {#-
         Compares the input's columns and types with the stored ones. It returns the `schema`:
-          checks      the checks of schema_changes.sql that only the query can make, because a type cannot be looked up
+          checks      the checks of schema_changes.sql that only the query can make. They also name the casts of the input
           same_types  the columns that are known to have their stored type
     -#}
     {%- if not (previous_run.exists and resequencer.is_building()) -%}{%- do return({'checks': [], 'same_types': []}) -%}{%- endif -%}
@@ -13,7 +13,9 @@
     {#- Without names, Spark itself reports a lost column, because its check refers to it. -#}
     {%- set columns = spec.columns or (of_input and resequencer.named_columns(of_input)) or {} -%}
     {%- do resequencer.check_lost_columns(of_input, types, columns) -%}
-    {%- set checks = resequencer.column_checks(columns, types, 'by_name' if spec.columns else 'as_json') -%}
+    {%- set checks = resequencer.column_checks(
+        columns, types, 'by_name' if spec.columns else 'as_json', resequencer._columns_besides_order(columns, spec, feed)
+    ) -%}
     {%- if spec.is_history -%}
         {%- set valid_from = spec.changed_at or spec.order_by[0] -%}
         {%- do checks.extend(resequencer.column_checks({'valid_from': valid_from, 'valid_to': valid_from}, types)) -%}
@@ -44,6 +46,13 @@
     {%- set values = feed.order_values.items() | list -%}
     {%- if spec.is_history and spec.changed_at -%}{%- do values.append([spec.changed_at, 'valid_from']) -%}{%- endif -%}
     {%- do return(values) -%}
+{%- endmacro %}
+
+{% macro _columns_besides_order(columns, spec, feed) -%}
+    {#- Order values are remembered in the input's type, so a cast of their column would not protect them. -#}
+    {%- set order, names = resequencer.order_values(spec, feed) | map('first') | map('trim', '`') | map('lower') | list, [] -%}
+    {%- for name, sql in columns.items() if sql | trim('`') | lower not in order -%}{%- do names.append(name) -%}{%- endfor -%}
+    {%- do return(names) -%}
 {%- endmacro %}
 
 {% macro _order_checks(spec, feed, previous_run) -%}

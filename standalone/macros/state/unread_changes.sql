@@ -1,8 +1,10 @@
 {% macro unread_changes(spec, feed, previous_run, schema=none) -%}
     {#- The input's rows in the columns of the later stages. Only this stage and the feed see the input's own columns. -#}
     {%- set is_truncate = 'coalesce(' ~ (spec.truncated_when or 'false') ~ ', false)' -%}
-    {%- set payload = resequencer.struct_of(spec.payload) if spec.payload else 'struct(*)' -%}
-    {%- set key = resequencer.struct_of(resequencer.key_columns(spec)) -%}
+    {%- set checks = schema.checks if schema else [] -%}
+    {%- set fields = resequencer.in_stored_types(spec.payload, checks) -%}
+    {%- set payload = resequencer.struct_of(fields) if fields else 'struct(*)' -%}
+    {%- set key = resequencer.struct_of(resequencer.in_stored_types(resequencer.key_columns(spec), checks)) -%}
     {%- set schema_stops -%}
         {% if schema %}{{ resequencer.stop_at_changed_schema(spec, feed, previous_run, schema) }}{% endif %}
     {%- endset -%}
@@ -35,7 +37,7 @@
             {%- endif %}
             {%- if previous_run.is_incremental %}
             {{ resequencer.type_of_load(feed.loaded_at, previous_run.cursor.input_type) if feed.loaded_at else "'void'" }} as load_type,
-            {{ feed.checksum or resequencer.checksum_of(spec.order_by + (spec.payload.values() | list or [payload])) }} as row_checksum,
+            {{ feed.checksum or resequencer.checksum_of(spec.order_by + (fields.values() | list or [payload])) }} as row_checksum,
             {{ resequencer.sort_key_hash_of_0_5(feed, previous_run) }} as sort_key_hash_of_0_5,
             {%- endif %}
             {{ resequencer.struct_or_null(feed.diagnostics) }} as diagnostics
