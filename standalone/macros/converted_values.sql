@@ -30,7 +30,8 @@
     {%- set kinds = [] -%}
     {%- for one in [type, stored] -%}
         {%- for kind, pattern in {
-            'text': 'string', 'number': '(tiny|small|big)?int|decimal[(].*|float|double', 'time': 'date|timestamp(_ntz)?', 'flag': 'boolean',
+            'text': 'string', 'flag': 'boolean', 'time': 'date|timestamp(_ntz)?',
+            'number': '(tiny|small|big)?int|decimal[(].*|float|double',
         }.items() if modules.re.fullmatch(pattern, one) -%}
             {%- do kinds.append(kind) -%}
         {%- endfor -%}

@@ -110,15 +110,30 @@
 {%- endmacro %}
 
 {% macro check_lost_columns(stored_names, stored_types, input_names) -%}
-    {#- Only other adapters than dbt-spark can drop a column with sync_all_columns. -#}
-    {%- set may_drop = config.get('on_schema_change') == 'sync_all_columns' and target.type not in ['spark', 'sparksession'] -%}
-    {%- for name in stored_names if name | lower not in input_names | map('lower') | list and not may_drop -%}
-        {%- do exceptions.raise_compiler_error(
-            'The column ' ~ name ~ ' is stored in ' ~ model.name ~ ', but its input no longer gives it. Fix: select cast(null as '
-            ~ stored_types[name] ~ ') as ' ~ name ~ " in the input, or remove the model's column."
-            ~ ' Read docs/schema-changes.md first, because the null can replace stored values.'
-        ) -%}
-    {%- endfor -%}
+    {#- Stops at a lost column that the merge needs. Returns the lost columns that stay in the model, and that the merge leaves out. -#}
+    {%- set lost = [] -%}
+    {%- for name in stored_names if name | lower not in input_names | map('lower') | list -%}{%- do lost.append(name) -%}{%- endfor -%}
+    {#- Only other adapters than dbt-spark can drop a column, or merge only the columns that the query has. -#}
+    {%- set mode = config.get('on_schema_change') if target.type not in ['spark', 'sparksession'] else none -%}
+    {%- if not lost or mode == 'sync_all_columns' -%}{%- do return([]) -%}{%- endif -%}
+    {%- if mode == 'append_new_columns' or resequencer._merge_evolves_schema() -%}{%- do return(lost) -%}{%- endif -%}
+    {%- do exceptions.raise_compiler_error(
+        'The column ' ~ lost[0] ~ ' is stored in ' ~ model.name ~ ', but its input no longer gives it. Fix: select cast(null as '
+        ~ stored_types[lost[0]] ~ ') as ' ~ lost[0] ~ " in the input, or remove the model's column."
+        ~ ' Read docs/schema-changes.md first, because the null can replace stored values.'
+    ) -%}
+{%- endmacro %}
+
+{% macro _merge_evolves_schema() -%}
+    {#- Whether Delta's schema evolution may be on. A hook sets it only after this check. If it is off, the merge itself stops. -#}
+    {%- set setting = 'delta.schema.automerge.enabled' -%}
+    {%- if setting in (model.config.get('pre-hook') ~ ' ' ~ config.get('sql_header')) | lower -%}{%- do return(true) -%}{%- endif -%}
+    {%- if target.type == 'databricks' and config.get('merge_with_schema_evolution') | lower == 'true' -%}
+        {%- do return(true) -%}
+    {%- endif -%}
+    {#- A SQL warehouse refuses a question for a setting that it does not have, so all are listed. -#}
+    {%- for row in run_query('set').rows if (row[0] | lower).endswith(setting) -%}{%- do return(row[1] | lower == 'true') -%}{%- endfor -%}
+    {%- do return(false) -%}
 {%- endmacro %}
 
 {% macro _type_error(check, type, names_value=none) -%}

@@ -60,6 +60,10 @@ def test_every_macro_builds_twice(user):
 
     row = dict.fromkeys(TYPES) | {"id": 1, "total": "AO7n", "body": "kept"}
     write_models(user.root, land(1, event("u", 20, **row), event("d", 30, id=2)), config_of)
+    loses_column = ADAPTER == "databricks"
+    contacts = user.replace("contacts", "id int, n int, fax string", [(1, 1, "f")])
+    appending = merged_by("id", on_schema_change="append_new_columns")
+    user.models(contact=appending + call("latest_state", contacts, key="id", order_by="n"))
     user.dbt("seed")
     user.dbt("run")
 
@@ -69,8 +73,10 @@ def test_every_macro_builds_twice(user):
     )
     unchanged = row | {"total": "A+g=", "body": "__debezium_unavailable_value"}
     land(2, event("u", 40, **unchanged), event("c", 10, **row | {"id": 2}))
+    if loses_column:
+        user.replace("contacts", "id int, n int", [(1, 2), (2, 1)])
     results = user.dbt("build", "--exclude-resource-type", "seed")
-    assert Counter(one.status for one in results) == {"success": 8, "pass": 7}
+    assert Counter(one.status for one in results) == {"success": 9, "pass": 7}
     for query, rows in {
         "select version, release_position from {s}.ordered_events where order_id = 8": [(1, 1), (2, 2), (4, 3)],
         "select version, reason from {s}.final_events where order_id = 8": [(1, None), (2, "late"), (4, None)],
@@ -80,6 +86,7 @@ def test_every_macro_builds_twice(user):
         "select id, tier, is_deleted from {s}.customers": [(1, "gold", False), (2, "basic", True), (3, "new", False)],
         "select valid_from, valid_to, tier from {s}.history where id = 1": [(10, 20, "basic"), (20, 30, "silver"), (30, None, "gold")],
         "select id, total, body from {s}.mirror where not is_deleted": [(1, Decimal(10), "kept")],
+        "select id, n, fax from {s}.contact": [(1, 2, "f"), (2, 1, None)] if loses_column else [(1, 1, "f")],
     }.items():  # fmt: skip
         assert user.rows(f"{query} order by 1") == rows
 

@@ -9,6 +9,7 @@ from tests.support.user_project import FILE_FORMAT, call, merged_by
 
 STATE = {"key": "id", "order_by": "n", "loaded_at": "load"}
 HISTORY = ["id", "version_number"]
+AUTO_MERGE = "spark.databricks.delta.schema.autoMerge.enabled"
 
 # A column's stored value, its next value in another type, and both as the model then has them.
 CONVERTED = {
@@ -51,7 +52,7 @@ def of_cte(user, name, config=None, more="", **arguments):
     return merged_by(HISTORY, **config or {}) + cte + call("state_history", "'changes'", **STATE | arguments)
 
 
-def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
+def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user, session_settings):
     land(
         user,
         customers="1 as n, 1 as load, cast(1.5 as decimal(10,2)) as price, 'f' as fax, 1 as qty",
@@ -118,6 +119,7 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
 
     if user.spark.version < "4" or FILE_FORMAT != "delta":
         return
+    session_settings({AUTO_MERGE: "true"})
     rewrite, widen = blocks(read("docs/schema-changes.md"), "sql")
     for statement in (rewrite, *widen.split(";")):
         user.rows(statement.replace("customers", "{s}.customers"))
@@ -125,8 +127,11 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user):
         user,
         customers="2 as n, 2 as load, cast(0.0049 as decimal(12,4)) as price, 5000000000 as qty",
         retyped="unix_millis(timestamp '2026-01-02') as n, 2 as load",
+        longer="3L as n, 3 as load, 1L as part",
     )
-    user.dbt("run", "--select", "customers", "retyped")
+    user.dbt("run", "--select", "customers", "retyped", "longer")
+    assert user.rows("select string(price) from {s}.longer order by n") == [("1.25",), ("2.50",), (None,)]
+    assert "Warning for longer: The input no longer gives the column price" in "".join(user.log)
     assert user.rows("select string(price), qty from {s}.customers order by n") == [
         ("1.5000", 1),
         ("0.0049", 5_000_000_000),

@@ -12,7 +12,13 @@
 
     {#- Without names, Spark itself reports a lost column, because its check refers to it. -#}
     {%- set columns = spec.columns or (of_input and resequencer.named_columns(of_input)) or {} -%}
-    {%- do resequencer.check_lost_columns(of_input, types, columns) -%}
+    {%- for name in resequencer.check_lost_columns(of_input, types, columns) if spec.is_history -%}
+        {%- do resequencer.warn_of_input(
+            'The input no longer gives the column ' ~ name ~ '. If a late change renumbers the versions of a key, its stored values'
+            ~ ' stay with their version_number, and so pass to other versions. Fix: select cast(null as ' ~ types[name] ~ ') as ' ~ name
+            ~ " in the input, or remove the model's column. Read docs/schema-changes.md first."
+        ) -%}
+    {%- endfor -%}
     {%- set checks = resequencer.column_checks(
         columns, types, 'by_name' if spec.columns else 'as_json', resequencer._columns_besides_order(columns, spec, feed)
     ) -%}
