@@ -39,9 +39,9 @@
 
 {% macro check_registry_frames(landing, ranges, fields, lacks_fields) -%}
     {#-
-        Reports framed values that no setting decodes. That is an error if the settings need their fields.
+        Reports framed values that no setting decodes. That is an error if the settings need their fields, and the topic has moved.
         `fields` has the known fields, and `lacks_fields` tells that a mapped one is not among them.
-        One such value among others may be a bad record, which must not block the topic.
+        A few such values among others may be bad records, which must not block the topic.
     -#}
     {%- set value, framed_count = landing.value or {}, ranges | sum('framed') -%}
     {%- set are_all = framed_count == ranges | sum('value_count') -%}
@@ -59,11 +59,50 @@
         {%- endif -%}
 
         {%- set needs_fields = _maps_value_fields(fields) or _needs_sequence_number_field() -%}
-        {%- if value or lacks_fields or (needs_fields and (are_all or framed_count > 1)) -%}
+        {%- if value or lacks_fields or (needs_fields and (are_all or _has_moved_to_frames(landing, ranges))) -%}
             {%- do setting_error(landing.setting, problem, remedy) -%}
         {%- endif -%}
         {%- do exceptions.warn(landing.setting ~ ' ' ~ problem ~ '. Fix: ' ~ remedy ~ '.') -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _has_moved_to_frames(landing, ranges) -%}
+    {#-
+        Whether a topic has several new framed values that are most of its new values, or that no plain value follows.
+        Offsets order the values of one partition, and timestamps those of different ones.
+    -#}
+    {%- set doubtful = [] -%}
+    {%- for topic, of_topic in ranges | selectattr('has_records') | groupby('topic') if of_topic | sum('framed') > 1 -%}
+        {%- if 2 * of_topic | sum('framed') > of_topic | sum('value_count') -%}{%- do return(true) -%}{%- endif -%}
+        {%- do doubtful.extend(of_topic) -%}
+    {%- endfor -%}
+    {%- if not doubtful -%}{%- do return(false) -%}{%- endif -%}
+
+    {%- set query -%}
+        with records as (
+            select topic, partition, offset, timestamp, {{ has_registry_frame() }} as is_framed
+            from {{ create_kafka_range_view(landing, doubtful) }}
+            where value is not null
+        ),
+
+        newest_plain as (
+            select
+                topic,
+                partition,
+                max(if(is_framed, -1, offset)) as plain_offset,
+                max(max(if(is_framed, null, timestamp))) over (partition by topic) as plain_at
+            from records
+            group by topic, partition
+        )
+
+        select /*+ broadcast(newest_plain) */ topic
+        from records
+        inner join newest_plain using (topic, partition)
+        where offset > plain_offset and timestamp >= plain_at
+        group by topic
+        having count(*) > 1
+    {%- endset -%}
+    {%- do return(run_query(query).rows | length > 0) -%}
 {%- endmacro %}
 
 {% macro _expects_frame_bytes(value) -%}

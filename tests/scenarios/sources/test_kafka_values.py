@@ -200,16 +200,21 @@ def test_local_schemas_with_and_without_a_frame(project, broker, tmp_path, forma
 
 
 def test_a_topic_that_moves_to_a_registry_stops_the_run(project, broker, registry):
+    def plain(*versions):
+        return [json.dumps({"version": version}).encode() for version in versions]
+
     project.start_spark()
-    fill(broker, "moved", b'{"version": 7}')
+    # A few foreign values among JSON are only failures.
+    fill(broker, "moved", *plain(5), b"\0\0\0\0\1a", *plain(6, 7), b"\0\0\0\0\1b")
     landing = broker.landing(subscribe="moved")
     project.variables = {"landing": landing, "columns": {"sequence_number": "version"}}
     project.run(*ARRIVALS)
     framed = [serialized(registry, "avro", version) for version in (0, 1)]
-    broker.send("moved", *((0, "a", one) for one in (b'{"version": 8}', *framed)))
+    broker.send("moved", *((0, "a", one) for one in (*plain(8, 9, 10), *framed)))
     assert "has 2 new values that begin with a schema registry's frame" in project.refusal(*ARRIVALS)
     landing["value"] = {"registry": {"url": registry}, "format": "json"}
-    assert [row[0] for row in project.ingest("sequence_number")] == [7, 8, 0, 1]
+    rows = project.ingest("sequence_number, reason")
+    assert [row.reason or row[0] for row in rows] == [5, "missing_key", 6, 7, "missing_key", 8, 9, 10, 0, 1]
 
 
 NESTED = """
