@@ -47,7 +47,7 @@
     {%- set of_text -%}
         coalesce(
             bigint(try_cast({{ text }} as decimal(18, 6)) * 1000000),
-            try_cast({{ text }} as bigint),
+            try_cast(try_cast({{ text }} as decimal(19, 0)) as bigint),
             {{ resequencer._microseconds_of_text(text) | indent(4) }}
         )
     {%- endset -%}

@@ -8,6 +8,15 @@
     {%- do return(true if model.config.get('pre-hook') or config.get('sql_header') else false) -%}
 {%- endmacro %}
 
+{% macro creating_hooks() -%}
+    {#- The text of the pre-hooks that create something, in lower case. -#}
+    {%- set creating = [] -%}
+    {%- for hook in (model.config.get('pre-hook') or []) | map(attribute='sql') | list + [config.get('sql_header') or ''] -%}
+        {%- do creating.append(hook | lower) if modules.re.search('(?i)\\b(create|declare)\\b', hook) -%}
+    {%- endfor -%}
+    {%- do return(creating | join(' ')) -%}
+{%- endmacro %}
+
 {% macro is_cte(relation) -%}
     {#- Whether only the model's own query can read the input, as with an ephemeral model or a unit test's input. -#}
     {%- do return('__dbt__cte__' in relation | string or '.' not in relation | string) -%}
@@ -79,12 +88,8 @@
 
 {% macro _needs_hook(relation, sql) -%}
     {#- Whether a pre-hook may create the input, or a function or a variable that the SQL uses. -#}
-    {%- set creating = [] -%}
-    {%- for hook in (model.config.get('pre-hook') or []) | map(attribute='sql') | list + [config.get('sql_header') or ''] -%}
-        {%- do creating.append(hook | lower) if modules.re.search('(?i)\\b(create|declare)\\b', hook) -%}
-    {%- endfor -%}
-    {%- if not creating -%}{%- do return(false) -%}{%- endif -%}
-    {%- set hooks = creating | join(' ') -%}
+    {%- set hooks = resequencer.creating_hooks() -%}
+    {%- if not hooks -%}{%- do return(false) -%}{%- endif -%}
 
     {%- set declared = '\\b(?:function|declare)\\s+(?:(?:or replace|if not exists|variable|var)\\s+)*(?:[\\w`]+[.])*`?(\\w*)' -%}
     {%- for name in modules.re.findall(declared, hooks) if name in sql | lower -%}{%- do return(true) -%}{%- endfor -%}

@@ -156,7 +156,17 @@ def test_incremental_models_follow_text_and_warn_of_a_load_in_the_future(user):
         of_epoch=merged_by("id") + call("latest_state", table, **state, loaded_at="load"),
         ordered=final_config() + call("resequence", table, **ORDER | {"loaded_at": "text"}, lookback=1),
     )
-    user.dbt("run")
+    user.models(
+        of_days=call("latest_state", table, **state, loaded_at="string(date_from_unix_date(n))", lookback=2),
+        of_now=final_config() + call("resequence", table, **ORDER | {"loaded_at": "string(now())"}),
+    )
+    errors = user.errors("run")
+    assert "lookback is 2, but it must be a duration" in errors.pop("of_days")
+    assert "loaded_at is the time of this query" in errors.pop("of_now")
+    assert errors == {}
+    for name in ("of_days", "of_now"):
+        (user.root / f"models/{name}.sql").unlink()
+
     rows = [(2, 1, 0, 2 * now, "9.5"), (1, 1, 1, now + 1, "9.75"), (1, 2, 0, now + 2, "8.5"), (3, 1, 0, now + 3, "10")]  # fmt: skip
     user.replace("events", columns, rows)
     user.dbt("run")

@@ -29,6 +29,7 @@ PINNED = {
     },
     "reading": None,
     "loaded_at": 129462001,
+    "tiebreak": 201819875,
     "clock_us": 60_000_000,
     "load_type": "int",
     "first_load": 1,
@@ -126,6 +127,8 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
         user.models(ordered=text)
         assert said in user.refusal("run")
     user.models(ordered=final_config() + model())
+    user.replace("events", COLUMNS.replace("order_id int", "order_id double"), [(9.5, 1, "f", 3)])
+    assert "which would change the value 9.5" in user.refusal("run")
     user.replace("events", COLUMNS.replace("status string", "status array<int>"), [(9, 1, [6], 3)])
     assert "The column status has changed its type to array<int>" in user.refusal("run")
     user.replace("events", "order_id int, version int, load_id int", [(9, 1, 3)])
@@ -136,7 +139,8 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
     assert user.rows("select * from {s}.ordered order by _row_key") == stored
 
     # Wider numbers that fit continue their sequences. The rows of load 2 are read again, and get no second verdict.
-    user.replace("events", wider, [(7, 2, "d", 2), (9, 2, "e", 2), (9, 1, "f", 3)])
+    doubles = wider.replace("order_id bigint", "order_id double")
+    user.replace("events", doubles, [(7.0, 2, "d", 2), (9.0, 2, "e", 2), (9.0, 1, "f", 3)])
     user.dbt("run")
     assert user.rows("select status, release_position from {s}.ordered order by 1") == [
         ("a", 1), ("b", 3), ("c", None), ("c", None), ("d", 2), ("e", 2), ("f", 1),

@@ -25,6 +25,7 @@ WRONG = {
     "select * from ({{ ordered(ref('events')) }}) where verdict = 'released'": "has a `where`",
     f"with o as ({CALL}), final as (select * from o limit 5) select * from final": "has a `limit`",
     f"select id, n, verdict, reason, release_position, _row_key, settled_run from ({CALL})": "leaves out _number",
+    f"select * except (load) from ({CALL})": "leaves out load",
     f"select * except (_run) from ({CALL})": "leaves out _run",
     f"select * except (note), upper(trim(note)) as loud from ({CALL})": "renames or converts note",
 }

@@ -41,7 +41,9 @@
     {%- set new = resequencer._replay(table, replayed, names, row_key) -%}
 
     {#- Verdicts from under an earlier bake time would differ without any edit. So both sides are judged again. -#}
-    {%- set is_replayed = stored.timers_from_us is not none and stored.definition == resequencer.hashes_of_rule(table, rule).definition -%}
+    {%- set hashes = resequencer.hashes_of_rule(table, rule) -%}
+    {%- set is_replayed = stored.timers_from_us is not none and stored.definition == hashes.definition
+        and stored.tiebreak_hash in [none, hashes.tiebreak_hash] -%}
     {%- set old = resequencer._replay(table, dict(replayed, bake_us=stored.bake_us), names, row_key) if is_replayed -%}
     {%- set pairs -%}
         {%- if is_replayed %}

@@ -27,19 +27,20 @@
         The `cursor` of an incremental model. Each stored run has its `load`, `load_type`, `first_load` and `first_load_rows`.
           load              the newest stored load, or none
           input_type        the type of loaded_at, if it has been looked up
-          type              the same, or else the stored type
+          type              the type of its loads (loads.sql), as far as it is known
           unread_filter     the condition for the input rows that this run reads
           first_load        the lowest load that the model has seen. first_load_rows counts the input's rows up to that load
           reached           the load to store, unless a row has a higher one
           has_passed_loads  whether that is higher than the stored one
     -#}
     {%- set stored = resequencer._newest_run(stored_runs, input_type) -%}
-    {%- set type = input_type or stored.load_type -%}
-    {%- if type -%}{%- do resequencer._check_load_type(type, loaded_at, lookback) -%}{%- endif -%}
+    {%- set type = stored.load_type if stored.load_type == 'time text' else input_type or stored.load_type -%}
+    {%- if type -%}{%- do resequencer.check_load_type(type, loaded_at, lookback) -%}{%- endif -%}
 
     {%- set unread_filter = 'true' if stored.load is none else resequencer.is_from_cursor_on(stored.load, type, loaded_at, lookback) -%}
     {%- do return(dict(
-        stored, input_type=input_type, type=type, unread_filter=unread_filter, reached=stored.load, has_passed_loads=false
+        stored, input_type=input_type, type=type, lookback=lookback, unread_filter=unread_filter,
+        reached=stored.load, has_passed_loads=false
     )) -%}
 {%- endmacro %}
 
@@ -61,7 +62,7 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _check_load_type(type, loaded_at, lookback) -%}
+{% macro check_load_type(type, loaded_at, lookback) -%}
     {%- set is_time = resequencer.is_time_load(type) -%}
     {%- do resequencer.check_argument(
         is_time or resequencer.is_text_load(type) or modules.re.fullmatch(resequencer.whole_number_types(), type), 'loaded_at', loaded_at,
@@ -69,7 +70,8 @@
     ) -%}
     {%- do resequencer.check_argument(
         resequencer.lookback_in(lookback, type) is not none, 'lookback', lookback,
-        ("a duration such as '10m'" if is_time else 'a whole number') ~ ', because loaded_at has the type ' ~ type
+        ("a duration such as '10m'" if is_time or type == 'time text' else 'a whole number')
+        ~ ', because loaded_at has the type ' ~ type
     ) -%}
 {%- endmacro %}
 

@@ -41,11 +41,16 @@
 {%- endmacro %}
 
 {% macro is_time_of_query(loaded_at, type) -%}
-    {%- if type -%}
+    {%- if type == 'timestamp' -%}
         {{ resequencer.operand(loaded_at) }} = now()
     {%- else -%}
-        typeof({{ loaded_at }}) = 'timestamp' and string({{ loaded_at }}) = string(now())
+        string({{ loaded_at }}) = string(now())
     {%- endif -%}
+{%- endmacro %}
+
+{% macro loads_of_now() -%}
+    {#- The loads that the current time gives, with and without its zone. -#}
+    (unix_micros(now()), unix_micros(timestamp(string(localtimestamp()) || 'Z')))
 {%- endmacro %}
 
 {% macro time_of_query_error() -%}
@@ -70,14 +75,14 @@
 {%- endmacro %}
 
 {% macro lookback_in(lookback, type, load=0) -%}
-    {#- The lookback in the unit of a load of this type, or none if it is of the other kind. Text takes both kinds. -#}
+    {#- The lookback in the unit of a load of this type, or none if it is of the other kind. Text with a number takes both. -#}
     {%- if lookback is none -%}{%- do return(0) -%}{%- endif -%}
     {%- set duration = resequencer.microseconds_of_duration(lookback) -%}
     {%- set distance = lookback | int if modules.re.fullmatch('[0-9]+', lookback | string) else none -%}
     {%- if not resequencer.is_text_load(type) -%}
         {%- do return(duration if resequencer.is_time_load(type) else distance) -%}
     {%- elif distance is not none -%}
-        {%- do return(distance * 1000000) -%}
+        {%- do return(none if type == 'time text' and distance else distance * 1000000) -%}
     {%- endif -%}
     {#- A number of 19 digits counts nanoseconds. -#}
     {%- do return(duration and duration * (1000 if load >= 10 ** 18 else 1)) -%}

@@ -39,10 +39,10 @@
         {%- do warnings.append('The run skips all rows, because ' ~ below ~ ' in the whole input. Fix: ' ~ fix) -%}
     {%- elif skipped > 0 -%}
         {%- do warnings.append('The run skips ' ~ skipped ~ ' new rows, because their ' ~ below ~ '. Fix: ' ~ fix) -%}
-    {%- elif resequencer._is_epoch_in_future(cursor, first_load) -%}
+    {%- elif resequencer._is_epoch_in_future(relation, loaded_at, cursor, first_load) -%}
         {%- do warnings.append(
             'The newest load looks like an epoch time far in the future, and the run skips each row whose ' ~ below ~ '.'
-            ~ ' Fix: give loaded_at as a time, such as timestamp_millis(' ~ loaded_at ~ '). A time in the future hides no load.'
+            ~ ' Fix: convert loaded_at with timestamp_seconds, timestamp_millis or timestamp_micros. A time in the future hides no load.'
         ) -%}
     {%- endif -%}
     {%- for text in warnings -%}{%- do resequencer.warn_of_input(text) -%}{%- endfor -%}
@@ -65,7 +65,8 @@
             min(load) as first_load,
             min_by(row_count, load) as first_load_rows,
             max({{ resequencer.load_for_cursor('load', 'load_type') }}) as newest_load,
-            max(load_type = 'timestamp' and load = unix_micros(now())) as is_time_of_query,
+            max(load in {{ resequencer.loads_of_now() }}) as is_time_of_query,
+            max(load_type) as load_type,
             sum(row_count) as row_count
         from (
             select load, load_type, count(*) as row_count
@@ -74,6 +75,7 @@
         )
     {%- endset -%}
     {%- set found = resequencer.first_row(query) -%}
+    {%- do resequencer.check_load_type(found.load_type, loaded_at, cursor.lookback) if found.load_type -%}
     {%- if found.row_count and found.first_load is none -%}
         {%- do resequencer.warn_of_input(
             'No row has a load, so each run reads the whole input. ' ~ loaded_at ~ ' is always null, or text of another form.'
@@ -83,12 +85,17 @@
     {%- do return(found) -%}
 {%- endmacro %}
 
-{% macro _is_epoch_in_future(cursor, first_load) -%}
+{% macro _is_epoch_in_future(relation, loaded_at, cursor, first_load) -%}
     {#- The first load shows the unit: it is a time since 2001 in seconds, milliseconds, microseconds or nanoseconds. -#}
-    {%- set now = run_started_at.timestamp() -%}
-    {%- set units = [10 ** 3, 10 ** 6, 10 ** 9] + ([] if resequencer.is_text_load(cursor.type) else [1]) -%}
-    {%- for unit in units if 10 ** 9 * unit <= first_load <= now * unit -%}
+    {%- set now = run_started_at.timestamp() | int -%}
+    {%- for unit in [10 ** 3, 10 ** 6, 10 ** 9] if 10 ** 9 * unit <= first_load <= now * unit -%}
         {%- do return(cursor.load > (now + 86400) * unit) -%}
     {%- endfor -%}
-    {%- do return(false) -%}
+    {%- if resequencer.is_text_load(cursor.type) or not (10 ** 9 <= first_load <= now and cursor.load > now + 86400) -%}
+        {%- do return(false) -%}
+    {%- endif -%}
+
+    {#- An ordinary counter can pass the same values as seconds. It does not leap from the past to the cursor. -#}
+    {%- set query = 'select max(' ~ loaded_at ~ ') <= ' ~ now ~ ' from ' ~ relation ~ ' where not ' ~ cursor.unread_filter -%}
+    {%- do return(true if run_query(query).rows[0][0] else false) -%}
 {%- endmacro %}

@@ -17,7 +17,7 @@
         ) -%}
     {%- endfor -%}
 
-    {%- do resequencer.check_outer_selects(names, input_names) -%}
+    {%- do resequencer.check_outer_selects(rule, names, input_names) -%}
 
     {#- On Iceberg, the predicate would hide a concurrent run that has added only settled rows. dbt-spark ignores target_alias. -#}
     {%- set alias = (target.type not in ['spark', 'sparksession'] and config.get('target_alias')) or 'DBT_INTERNAL_DEST' -%}

@@ -50,7 +50,7 @@
     {%- set found = resequencer.check_skipped_loads(relation, rule.loaded_at, cursor) -%}
     {%- do exceptions.raise_compiler_error(resequencer.time_of_query_error()) if found.is_time_of_query -%}
     {%- do return(dict(
-        resequencer.cursor_up_to(cursor, found.newest_load), is_fixed=not resequencer.has_pre_hook(),
+        resequencer.cursor_up_to(cursor, found.newest_load), is_fixed=not resequencer.has_pre_hook(), type=found.load_type or cursor.type,
         first_load=found.first_load, first_load_rows=found.first_load_rows, previous_load=found.first_load
     )) -%}
 {%- endmacro %}
@@ -74,7 +74,7 @@
             sort_array(collect_list(if(is_read and is_open and load_range <> -1, struct(load_range, low, high), null))) as open_ranges,
             count_if(load_range = -1 and stored_rows > 0) > 0 as has_stored_above,
             max(newest_load) as newest_load,
-            max(high = unix_micros(now())) as is_time_of_query,
+            max(high in {{ resequencer.loads_of_now() }}) as is_time_of_query,
             sum(if(is_read, 0, greatest(input_rows - stored_rows, 0))) as skipped_rows,
             sum(if(is_read, greatest(lagging_rows - stored_rows, 0), 0)) as lagging_rows
         ) as compared
@@ -142,7 +142,7 @@
         A count alone would miss a row that has landed in place of a deleted one. The hash follows the union, which gives both sides
         the same types. It has 36 bits, so that its sum does not overflow. `more` has columns as {name: [SQL of the input, of the model]}.
     -#}
-    {%- set key = rule.sequence + [rule.number] -%}
+    {%- set key = rule.sequence + [resequencer.exact_bigint(rule.number, rule.types.get(rule.number))] -%}
         select
             {{ (['sign', 'load'] + more | list) | join(', ') }},
             {{ resequencer._range_of('load', cursor) }} as load_range,

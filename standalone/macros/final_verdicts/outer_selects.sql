@@ -1,10 +1,14 @@
-{% macro check_outer_selects(names, input_names) -%}
+{% macro check_outer_selects(rule, names, input_names) -%}
     {#-
         Stops a model whose text surely drops rows or needed columns of the macro's result. A later run reads them back.
         This sees only plain selects around the call. check_stored_rows notices the others, one run later.
     -#}
     {%- set needed = names.values() | reject('in', [names.settled_at, names.lateness_ms]) | map('lower') | list -%}
     {%- set of_input = input_names | map('lower') | list -%}
+    {%- for sql in rule.sequence + rule.tiebreak + [rule.number, rule.is_last, rule.total, rule.loaded_at] if sql -%}
+        {%- set words = modules.re.findall('\\w+', sql | lower) -%}
+        {%- do needed.extend(words if modules.re.fullmatch('[A-Za-z_]\\w*', sql) else words | select('in', of_input) | list) -%}
+    {%- endfor -%}
     {%- for select in resequencer._selects_around_call() -%}
         {%- set faults = [] -%}
         {%- for clause in modules.re.findall('\\b(where|limit)\\b(?!\\s+(?:true|1\\s*=\\s*1)\\s*(?:$|order\\b))', select.clauses) -%}

@@ -16,7 +16,7 @@
         -- The input's rows of the loads that may have rows without a verdict, with the values of the arguments.
         {%- endif %}
         select
-            {{ resequencer.given_values(rule, resequencer._stops(rule, previous_run)) }}
+            {{ resequencer.given_values(dict(rule, sequence_key=schema.sequence_key), resequencer._stops(rule, previous_run)) }}
             {%- if keeps_load %}
             {{ rule.loaded_at }} as load,
             {%- endif %}
@@ -81,7 +81,7 @@
     {#- Branches of a `case` over an input row, for the checks that no earlier query could make. -#}
     {%- set cursor = previous_run.cursor -%}
     {{ resequencer.stop_at_changed_input(previous_run.schema) | trim }}
-                {%- if not cursor.is_fixed and cursor.input_type in [none, 'timestamp'] %}
+                {%- if not cursor.is_fixed and not resequencer.always_fits_bigint(cursor.input_type) %}
                 when {{ resequencer.is_time_of_query(rule.loaded_at, cursor.input_type) }}
                     then raise_error('{{ resequencer.time_of_query_error() }}')
                 {%- endif %}

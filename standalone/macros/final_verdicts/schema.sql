@@ -4,9 +4,11 @@
           names                  the input's columns, if they are known. The stored names stand in for those of a CTE
           types                  their types, if they are known
           has_stored_types       whether the model stores them with those types
+          sequence_key           SQL over the input for the sequence, in the stored types
           input_row, stored_row  SQL for a struct of those columns, over the input and over the model
           checks                 the checks of schema_changes.sql that only the query can make
-          listed_names           the names that a CTE is taken to have, if a further column must not be left out
+          listed_names           the names that a CTE is taken to have, or the input before a pre-hook,
+                                 if a further column must not be left out
     -#}
     {%- set input_types = resequencer._input_types(relation, names, stored_types) -%}
     {%- for name in input_types if name | lower in names.values() | map('lower') | list -%}
@@ -15,7 +17,7 @@
     {%- if names.last_run not in stored_types -%}
         {%- do return({
             'names': input_types | list, 'types': input_types, 'has_stored_types': true, 'input_row': 'struct(*)',
-            'checks': [], 'listed_names': [],
+            'sequence_key': rule.sequence_key, 'checks': [], 'listed_names': [],
         }) -%}
     {%- endif -%}
 
@@ -41,16 +43,33 @@
         {%- do stored_row.update({name: value}) -%}
     {%- endfor -%}
 
-    {%- set checks = resequencer.column_checks(columns, stored_types, 'by_name' if input_types else 'by_position') -%}
+    {#- A cast cannot reach into an expression of the sequence. A hook that creates a table may change the types that were looked up. -#}
+    {%- set plain_key = resequencer._plain_columns(rule.sequence, columns) -%}
+    {%- set convertible = resequencer.columns_not_named_in(columns, [] if plain_key else rule.sequence) -%}
+    {%- set checks = resequencer.check_known_types(
+        resequencer.column_checks(columns, stored_types, 'by_name' if input_types else 'by_position', convertible),
+        {} if resequencer.creating_hooks() else known_types
+    ) -%}
+    {%- set cast_key = resequencer.in_stored_types(plain_key, checks) -%}
     {%- do return({
         'names': columns | list,
         'types': input_types,
         'has_stored_types': not retyped,
-        'input_row': resequencer.struct_of(columns),
+        'sequence_key': rule.sequence_key if cast_key == plain_key else resequencer.struct_of(cast_key),
+        'input_row': resequencer.struct_of(resequencer.in_stored_types(columns, checks)),
         'stored_row': resequencer.struct_of(stored_row),
-        'checks': resequencer.check_known_types(checks, known_types),
-        'listed_names': [] if input_types else columns | list,
+        'checks': checks,
+        'listed_names': columns | list if resequencer.has_pre_hook() or not input_types else [],
     }) -%}
+{%- endmacro %}
+
+{% macro _plain_columns(expressions, columns) -%}
+    {#- The expressions as {name: SQL} if each is one of the columns, or else {}. -#}
+    {%- set plain = {} -%}
+    {%- for sql in expressions -%}
+        {%- for name in columns if name | lower == sql | trim('`') | lower -%}{%- do plain.update({name: columns[name]}) -%}{%- endfor -%}
+    {%- endfor -%}
+    {%- do return(plain if plain | length == expressions | length else {}) -%}
 {%- endmacro %}
 
 {% macro stop_at_changed_input(schema) -%}
@@ -58,7 +77,9 @@
     {{ resequencer.stop_at_changed_types(schema.checks) }}
     {%- if schema.listed_names %}
     {{ resequencer.stop_at_gained_columns(
-        schema.listed_names, 'add it to the model with alter table, because the columns of a CTE cannot be looked up.'
+        schema.listed_names,
+        'run the model again, because its pre-hook has added the column.' if schema.types
+        else 'add it to the model with alter table, because the columns of a CTE cannot be looked up.'
     ) }}
     {%- endif %}
 {%- endmacro %}

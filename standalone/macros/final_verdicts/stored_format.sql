@@ -34,6 +34,7 @@
         'definition': 'definition', 'input_config_hash': 'reading', 'loaded_at_hash': 'loaded_at', 'clock_us': 'clock_us',
         'bake_us': 'bake_us', 'timers_from_us': 'timers_from_us', 'load_type': 'load_type',
         'first_load': 'first_load', 'first_load_rows': 'first_load_rows', 'previous_load': 'previous_load', 'row_count': 'rows',
+        'tiebreak_hash': 'tiebreak',
     }) -%}
 {%- endmacro %}
 
@@ -41,6 +42,7 @@
     {#-
         definition         for each argument that must not change. Stored verdicts would contradict another value
         input_config_hash  if this changes, the whole input is compared with the model once
+        tiebreak_hash      tells preview_verdicts whether that argument was edited
     -#}
     {%- set definition = {} -%}
     {%- for name, value in {
@@ -53,6 +55,7 @@
         'definition': definition,
         'input_config_hash': resequencer.definition_hash(relation | string, rule.loaded_at),
         'loaded_at_hash': resequencer.definition_hash(rule.loaded_at),
+        'tiebreak_hash': resequencer.definition_hash(rule.tiebreak),
     }) -%}
 {%- endmacro %}
 
@@ -61,14 +64,14 @@
     {%- set keys, cursor = resequencer.run_fact_keys(), previous_run.cursor -%}
     {%- set known = {} -%}
     {%- for name, value in dict(
-        previous_run.hashes, bake_us=rule.bake_us, timers_from_us=previous_run.timers_from_us, load_type=cursor.input_type,
+        previous_run.hashes, bake_us=rule.bake_us, timers_from_us=previous_run.timers_from_us, load_type=cursor.input_type and cursor.type,
         first_load=cursor.first_load, first_load_rows=cursor.first_load_rows, previous_load=cursor.previous_load
     ).items() if value is not none -%}
         {%- do known.update({keys[name]: value}) -%}
     {%- endfor -%}
             '{{ tojson(known)[:-1] | replace(' ', '') }}'
                 {%- if not cursor.input_type %}
-                || ',"{{ keys.load_type }}":"' || typeof(load) || '"'
+                || ',"{{ keys.load_type }}":"' || {{ resequencer.type_of_load('load') }} || '"'
                 {%- endif %}
                 {%- if execute and not resequencer.model_is_bare_call() %}
                 || ',"{{ keys.row_count }}":' || (select count{{ '_if(is_open)' if previous_run.exists else '(*)' }} from {{ open_rows }})

@@ -12,7 +12,7 @@ macros:
       - &truncated_when {name: truncated_when, type: "optional[string]", description: SQL that is true for a row that deletes all older keys.}
       - &keep_deleted {name: keep_deleted, type: bool, description: False leaves deleted rows out.}
       - &ruleset {name: ruleset, type: "optional[string]", description: "A ruleset, an order group or an ordered subscription."}
-      - &loaded_at {name: loaded_at, type: "optional[string]", description: A time or a whole number that grows with each load.}
+      - &loaded_at {name: loaded_at, type: "optional[string]", description: A time or a number that grows with each load.}
       - &lookback {name: lookback, type: any, description: "A duration or a number: how far before the newest stored load a run reads."}
   - name: state_history
     description: One row per version, with the period in which it was valid.
