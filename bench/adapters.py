@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
 from functools import cache, partial
@@ -33,6 +34,8 @@ def stock_lake(folder: Path) -> Lake:
     """A lake on stock dbt-spark. Its Spark keeps its files in the working directory, so this changes that."""
     os.chdir(folder)
     os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
+    # The workers of the Python job import pyarrow and `bench`.
+    os.environ.update(PYSPARK_PYTHON=sys.executable, PYTHONPATH=str(ROOT))
     return Lake(folder, ROOT / "integration_tests")
 
 
