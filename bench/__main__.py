@@ -30,11 +30,16 @@ from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "peers", "final", "final-process", "compare", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
+    "peers", *final_verdicts.ROWS, "compare", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "hl7", "soak",
 ]  # fmt: skip
-GROUPS = {"waits": list(releases.ROWS), "macro": ["peers"], "sort": ["peers"]}
+GROUPS = {
+    "final": final_verdicts.QUICK_ROWS,
+    "waits": list(releases.ROWS),
+    "macro": ["peers"],
+    "sort": ["peers"],
+}
 
 
 def main() -> None:
@@ -78,8 +83,6 @@ def _measure(
     count, large_count = arrivals or MILLION, arrivals or 2 * MILLION
     rows: dict[str, Callable[[], Iterable[Measure]]] = {
         "peers": lambda: peers.against_peers(lake, count, rounds),
-        "final": lambda: final_verdicts.against_peers(lake, count, rounds),
-        "final-process": lambda: [final_verdicts.whole_processes(lake, rounds)],
         "compare": lambda: comparison.against_deciding(lake, count, rounds),
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: macro.whole_process(lake, rounds, baseline),
@@ -103,6 +106,7 @@ def _measure(
     for row, measure in rows.items():
         if row in chosen:
             yield from measure()
+    yield from final_verdicts.FinalVerdicts(lake, chosen, count, rounds).measure()
     for row in growth.ROWS:
         if row in chosen:
             yield growth.growth(lake, row, arrivals or 200_000, rounds)

@@ -1,140 +1,211 @@
-"""The cost of `resequence` with `loaded_at`, beside the streaming job and the lean ledger."""
+"""The cost of `resequence` with `loaded_at`. In every row, a streaming job must give the same verdicts and times.
+
+Rows that are selected together share their inputs, models and rounds.
+"""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
-from functools import partial
+import shutil
+from collections.abc import Callable, Collection, Iterator, Mapping
+from functools import cached_property, partial
+from pathlib import Path
 from uuid import uuid4
 
-from bench.arrivals import BAKE_TIME, COLUMNS, generate
+from bench.jvm_job import jvm_job_seconds
 from bench.lake import ROOT, Lake
-from bench.macro import model_seconds, stock_process_seconds, user_project
-from bench.measures import AS_OF, AS_OF_US, RULESETS, Measure, arrivals_table, in_rounds
-from bench.peers import LEDGER_VERDICTS, check_against_job, job_seconds
+from bench.loaded_input import LOAD_SIZE, MANY_LOADS, ONE_LOAD, SMALL, TIME_PER_ROW, LoadedInput
+from bench.macro import stock_process_seconds
+from bench.measures import Measure, in_rounds
+from bench.peers import check_against_job, job_seconds
 
-SMALL = 1_000
-_MODEL = f"""
-{{{{ config(
-    materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='_row_key',
-    partition_by='verdict', incremental_predicates=["DBT_INTERNAL_DEST.verdict = 'pending'"]
-) }}}}
-{{{{ resequencer.resequence(
-    '%s', 'sequence_id', 'sequence_number', 'arrived_at', bake_time='{BAKE_TIME}', tiebreak='position', as_of='{AS_OF}', loaded_at='load'
-) }}}}
-"""
-_VERDICTS = "select position, verdict, unix_micros(settled_at) from %s where verdict <> 'pending'"
+ROWS = (
+    "final-first", "final-python", "final-after-large", "final-small", "final-growth", "final-lookback",
+    "final-lookback-tenfold", "final-lookback-times", "final-process", "final-sequences",
+)  # fmt: skip
+QUICK_ROWS = [row for row in ROWS if row not in ("final-python", "final-process")]
+_EXAMPLE = ROOT / "standalone/example"
 
-
-class _Stream:
-    """An input of 10,000 sequences, and its model. A small load continues 100 of the sequences."""
-
-    def __init__(self, lake: Lake, name: str, count: int) -> None:
-        self._lake, self._name, self._load, self._sent = lake, name, 0, count // 10_000
-        self.table = f"source.{name}_input"
-        self._project = user_project(lake.home / name, _MODEL % self.table)
-        first = arrivals_table(lake, count, 10_000)
-        lake.spark.sql(f"create table {self.table} using delta as select *, 0 as load from {first}")
-
-    def build(self) -> float:
-        self._lake.spark.sql(f"drop table if exists macro.{self._name}")
-        return self.run()
-
-    def run(self) -> float:
-        return model_seconds(self._lake, self._project)
-
-    def land(self) -> None:
-        spark, self._load = self._lake.spark, self._load + 1
-        spark.sql("drop table if exists source.next_load")
-        generate(spark, "source.next_load", 100, SMALL // 100, first=self._sent + 1)
-        self._sent += SMALL // 100
-        spark.table("source.next_load").selectExpr(
-            f"position + {self._load * 10**12} as position", "* except (position)", f"{self._load} as load"
-        ).coalesce(1).write.format("delta").mode("append").saveAsTable(self.table)
-
-    def land_and_run(self) -> float:
-        self.land()
-        return self.run()
+Comparisons = Mapping[str, tuple[str, str, str, str]]
+"""For each row: the measured side, the other side, and the descriptions of both."""
 
 
-def against_peers(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
-    """final-first, final-after-large, final-small, final-growth. The job and the ledger must give the same verdicts."""
-    stream, folders = _Stream(lake, "final", count), []
+class FinalVerdicts:
+    """The selected rows, for inputs of `count` rows in sequences of 100."""
 
-    def job() -> float:
-        folders.append(lake.home / uuid4().hex)
-        return job_seconds(lake, stream.table, folders[-1], AS_OF_US)
+    def __init__(self, lake: Lake, chosen: Collection[str], count: int, rounds: int) -> None:
+        self._lake, self._chosen, self._count, self._rounds = lake, chosen, count, rounds
+        self._first_seconds: float | None = None
 
-    def ledger() -> float:
-        lake.run(stream.table, "lean", rulesets=RULESETS, as_of=AS_OF, lean=True)
-        return lake.elapsed()
+    def measure(self) -> Iterator[Measure]:
+        """Measure the rows. The one that could exhaust Spark's memory comes last."""
+        yield from self._from_a_large_load()
+        yield from self._after_many_loads()
+        if "final-process" in self._chosen:
+            yield self._whole_process()
+        if "final-sequences" in self._chosen:
+            yield self._new_sequences()
 
-    times = list(in_rounds({"model": stream.build, "job": job}, rounds))
-    check_against_job(lake, _VERDICTS % "macro.final", folders[-1])
-    pairs = [(one["model"], one["job"]) for one in times]
-    yield Measure("final-first", f"a first {count:,} rows", "the streaming job", pairs)
+    @cached_property
+    def _large_load(self) -> LoadedInput:
+        return LoadedInput(self._lake, "final", self._count, self._count // 100, ONE_LOAD)
 
-    ledger()
-    pairs = [(stream.land_and_run(), ledger())]
-    yield Measure("final-after-large", f"{SMALL:,} rows directly after that load", "the lean ledger", pairs)
+    def _from_a_large_load(self) -> Iterator[Measure]:
+        """Each round builds the model from one large load, and then adds two small ones."""
+        first, more = f"a first {self._count:,} rows", f"{SMALL:,} more rows"
+        rows, needed = self._selected({
+            "final-first": ("first", "job", first, "the JVM job"),
+            "final-python": ("first", "Python job", first, "the Python job"),
+            "final-after-large": ("after large", "small", f"{more} directly after that load", "a later small run"),
+            "final-small": ("small", "small job", more, "the JVM job"),
+        })  # fmt: skip
+        if not rows:
+            return
+        lake, source = self._lake, self._large_load
 
-    longer = _Stream(lake, "longer", 10 * count)
-    longer.land()
-    longer.build()
-    times = list(
-        in_rounds({"model": stream.land_and_run, "ledger": ledger, "longer": longer.land_and_run}, rounds)
-    )
-    _check_against_ledger(lake, "macro.final", "lean")
-    pairs = [(one["model"], one["ledger"]) for one in times]
-    yield Measure("final-small", f"{SMALL:,} more rows", "the lean ledger", pairs)
-    pairs = [(one["longer"], one["model"]) for one in times]
-    yield Measure("final-growth", f"{SMALL:,} more rows after {10 * count:,}", f"after {count:,}", pairs)
+        def build() -> float:
+            source.restart()
+            self._first_seconds = source.model.run()
+            return self._first_seconds
+
+        def python_job() -> float:
+            folder = lake.home / uuid4().hex
+            taken = job_seconds(lake, source.table, folder, source.clock_us)
+            check_against_job(lake, source.model.verdicts, folder)
+            return taken
+
+        def land_and_run() -> float:
+            source.land()
+            return source.model.run()
+
+        sides: dict[str, Callable[[], float]] = {"first": build}
+        if needed & {"job", "small job"}:
+            sides["job"] = source.run_job
+        if "Python job" in needed:
+            sides["Python job"] = python_job
+        if "small job" in needed:
+            sides |= {"after large": land_and_run, "job after large": source.run_job}
+            sides |= {"small": land_and_run, "small job": source.run_job}
+        elif "small" in needed:
+            sides |= {"after large": land_and_run, "small": land_and_run}
+        times = list(in_rounds(sides, self._rounds))
+        source.check(source.model)
+        yield from _measures(rows, times)
+
+    def _after_many_loads(self) -> Iterator[Measure]:
+        """Small runs over inputs that keep all their rows. A clone of a model runs with `lookback='all'`."""
+        count, small, plain = self._count, f"{SMALL:,} more rows", "the same without lookback"
+        with_all = f"{small} with lookback='all', after"
+        rows, needed = self._selected({
+            "final-growth": ("tenfold", "loads", f"{small} after {10 * count:,}", f"after {count:,}"),
+            "final-lookback": ("loads all", "loads", f"{with_all} {count:,} in loads of {LOAD_SIZE:,}", plain),
+            "final-lookback-tenfold": ("tenfold all", "tenfold", f"{with_all} {10 * count:,} in loads of {LOAD_SIZE:,}", plain),
+            "final-lookback-times": ("times all", "times", f"{with_all} {count:,} with a load time each", plain),
+        })  # fmt: skip
+        if not rows:
+            return
+        sides: dict[str, Callable[[], float]] = {}
+        checks = []
+        inputs = {
+            "loads": (count, MANY_LOADS),
+            "tenfold": (10 * count, MANY_LOADS),
+            "times": (count, TIME_PER_ROW),
+        }
+        for name, (size, load) in inputs.items():
+            if name in needed:
+                source = LoadedInput(self._lake, name, size, count // 100, load)
+                print(f"    built {name} in {source.model.run():.1f} s", flush=True)
+                sides[name], models = partial(_land_and_run, source), [source.model]
+                if f"{name} all" in needed:
+                    models.append(source.model.with_all_loads())
+                    sides[f"{name} all"] = models[-1].run
+                checks.append(partial(source.check, *models))
+        times = list(in_rounds(sides, self._rounds))
+        for check in checks:
+            check()
+        yield from _measures(rows, times)
+
+    def _whole_process(self) -> Measure:
+        """`dbt run` processes on stock dbt-spark with the example's profile, with the parse and Spark's start."""
+        source = LoadedInput(self._lake, "process", LOAD_SIZE, 100, ONE_LOAD)
+        project = source.model.project
+        source.model.run()
+        _land_and_run(source)
+
+        # The processes have a metastore of their own.
+        statements = []
+        for table, name in ((source.table, source.table), (source.model.table, f"example.{project.name}")):
+            location = self._lake.spark.sql(f"describe detail {table}").collect()[0].location
+            statements.append(f"create database {name.partition('.')[0]}")
+            statements.append(f"create table {name} using delta location '{location}'")
+        (project / "macros").mkdir()
+        (project / "macros/register.sql").write_text(
+            f"{{% macro register() %}}{{% for one in {statements} %}}{{% do run_query(one) %}}{{% endfor %}}{{% endmacro %}}"
+        )
+        shutil.copy(_EXAMPLE / "log4j2.properties", project)
+        process = partial(stock_process_seconds, project, profiles=_EXAMPLE)
+        process("run-operation", "register", "--profile", "example")
+
+        def land_and_run() -> float:
+            source.land()
+            return process("run", "--profile", "example")
+
+        sides: dict[str, Callable[[], float]] = {
+            "process": land_and_run,
+            "model": partial(_model_seconds_of_process, project),
+        }
+        pairs = [(one["process"], one["model"]) for one in in_rounds(sides, self._rounds, warm_up=0)]
+        source.check(source.model)
+        return Measure(
+            "final-process", f"a process over {SMALL:,} new rows on dbt-spark", "its model alone", pairs
+        )
+
+    def _new_sequences(self) -> Measure:
+        """One load of new sequences into a stored model. Each has one row, and 2% of them lack their first number."""
+        lake, source, count = self._lake, self._large_load, 5 * self._count
+        first_seconds = self._first_seconds or source.model.run()
+        rows = lake.spark.range(count).selectExpr(
+            "id as position",
+            "concat('n', id, 'm') as message_id",
+            "concat('n', id) as sequence_id",
+            "if(id % 50 = 0, 2L, 1L) as sequence_number",
+            "timestamp_millis(id) as arrived_at",
+            "'t0' as message_type",
+            "rpad(sha2(string(id), 256), 100, '-') as body",
+        )
+        source.append(rows, count, (0, (count - 1) * 1000))
+        taken = source.model.run()
+
+        if lake.spark.table(source.model.table).count() != lake.spark.table(source.table).count():
+            raise SystemExit("The model and its input differ in their number of rows.")
+        # The job keeps its state on the heap, so it checks 2% of the sequences.
+        sample, folder = "pmod(hash(sequence_id), 50) = 0", lake.home / uuid4().hex
+        lake.spark.sql(
+            f"create table source.sample using delta as select * from {source.table} where {sample}"
+        )
+        jvm_job_seconds(lake, "source.sample", folder, source.clock_us)
+        check_against_job(lake, f"{source.model.verdicts} and {sample}", folder)
+        what, against = f"a load of {count:,} new sequences", f"a first {self._count:,} rows"
+        return Measure("final-sequences", what, against, [(taken, first_seconds)])
+
+    def _selected(self, rows: Comparisons) -> tuple[Comparisons, set[str]]:
+        """The selected rows, and the sides that they compare."""
+        selected = {name: row for name, row in rows.items() if name in self._chosen}
+        return selected, {side for row in selected.values() for side in row[:2]}
 
 
-def whole_processes(lake: Lake, rounds: int) -> Measure:
-    """final-process: `dbt run` processes on stock dbt-spark over 1,000 new rows, with the parse and Spark's start."""
-    folder, table, sent = lake.home / "process_input", "default.process_input", 0
-    model = user_project(lake.home / "process_model", _MODEL % table)
-    ledger = user_project(lake.home / "process_ledger", "{{ config(enabled=false) }}", None)
-    settings = {
-        "rulesets": RULESETS,
-        "as_of": AS_OF,
-        "lean": True,
-        "arrivals_relation": table,
-        "arrivals_cursor": "position",
-    }
-    variables = json.dumps({f"resequencer__{name}": value for name, value in settings.items()})
-
-    # Each project has a metastore of its own.
-    create = f"create table {table} using delta location '{folder}'"
-    lake.spark.sql(f"create table delta.`{folder}` ({COLUMNS}, load int) using delta")
-    for project in (model, ledger):
-        stock_process_seconds(project, "show", "--limit", "-1", "--inline", create)
-    (ledger / "dbt_packages/resequencer").symlink_to(ROOT)
-
-    def land_and_run() -> float:
-        nonlocal sent
-        generate(lake.spark, "default.process_rows", 100, SMALL // 100, first=sent + 1)
-        rows = lake.spark.table("default.process_rows").where(f"sequence_number > {sent}")
-        rows.selectExpr("*", f"{sent} as load").write.format("delta").mode("append").save(str(folder))
-        sent += SMALL // 100
-        return stock_process_seconds(model, "run")
-
-    run_ledger = partial(stock_process_seconds, ledger, "run", "--vars", variables)
-    times = in_rounds({"model": land_and_run, "ledger": run_ledger}, rounds)
-    pairs = [(one["model"], one["ledger"]) for one in times]
-
-    lake.spark.sql("create database processes")
-    for project, name in ((model, model.name), (ledger, "resequencer__ledger")):
-        (location,) = project.glob(f"spark-warehouse/*.db/{name}")
-        lake.spark.sql(f"create table processes.{name} using delta location '{location}'")
-    _check_against_ledger(lake, f"processes.{model.name}", "processes")
-    return Measure(
-        "final-process", f"a process over {SMALL:,} new rows on dbt-spark", "the lean ledger", pairs
-    )
+def _measures(rows: Comparisons, times: list[dict[str, float]]) -> Iterator[Measure]:
+    for name, (own, other, what, against) in rows.items():
+        yield Measure(name, what, against, [(one[own], one[other]) for one in times])
 
 
-def _check_against_ledger(lake: Lake, model: str, schema: str) -> None:
-    own, other = lake.spark.sql(_VERDICTS % model), lake.spark.sql(LEDGER_VERDICTS.format(schema=schema))
-    if own.isEmpty() or own.count() != other.count() or not own.exceptAll(other).isEmpty():
-        raise SystemExit(f"The ledger disagrees: {own.exceptAll(other).take(3)}")
+def _land_and_run(source: LoadedInput) -> float:
+    source.land()
+    # The first reader of a new version would pay for Delta's list of files, and a clone's run would not.
+    source.lake.spark.table(source.table).where("position < 0").collect()
+    return source.model.run()
+
+
+def _model_seconds_of_process(project: Path) -> float:
+    (result,) = json.loads((project / "target/run_results.json").read_text())["results"]
+    return float(result["execution_time"])

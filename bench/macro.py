@@ -45,10 +45,11 @@ def model_seconds(lake: Lake, project: Path) -> float:
     return lake.execution(project.name, "compile", "execute", project=project)
 
 
-def stock_process_seconds(project: Path, *arguments: str) -> float:
+def stock_process_seconds(
+    project: Path, *arguments: str, profiles: Path = ROOT / "integration_tests"
+) -> float:
     """The seconds of a whole dbt process on stock dbt-spark."""
-    profiles = str(ROOT / "integration_tests")
-    command = [sys.executable, "-m", "dbt.cli.main", *arguments, "--profiles-dir", profiles]
+    command = [sys.executable, "-m", "dbt.cli.main", *arguments, "--profiles-dir", str(profiles)]
     plain = {name: value for name, value in os.environ.items() if "SPARK" not in name}
     return seconds(partial(subprocess.run, command, cwd=project, env=plain, check=True, capture_output=True))
 

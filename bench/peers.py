@@ -8,6 +8,8 @@ from functools import partial
 from pathlib import Path
 from uuid import uuid4
 
+from pyspark.sql import DataFrame, Row
+
 from bench import streaming_job
 from bench.arrivals import BAKE_SECONDS, COLUMNS
 from bench.lake import Lake, seconds
@@ -91,5 +93,13 @@ def check_against_job(lake: Lake, verdicts: str, folder: Path) -> None:
     """Stop unless a query gives the job's verdicts and times."""
     ours = lake.spark.sql(verdicts)
     theirs = lake.spark.sql(f"select position, verdict, settled_us from delta.`{folder}/verdicts`")
-    if not 0 < ours.count() == theirs.count() or not ours.exceptAll(theirs).isEmpty():
-        raise SystemExit(f"The streaming job disagrees: {ours.exceptAll(theirs).take(3)}")
+    if ours.isEmpty() or _checksum(ours) != _checksum(theirs):
+        own, other = ours.exceptAll(theirs).take(3), theirs.exceptAll(ours).take(3)
+        raise SystemExit(f"The streaming job disagrees. Only we have {own}, and only the job has {other}.")
+
+
+def _checksum(verdicts: DataFrame) -> list[Row]:
+    """The number of rows and the sum of their hashes. Unlike a comparison of rows, they need no shuffle."""
+    named = verdicts.toDF("position", "verdict", "settled_us")
+    row_hash = "xxhash64(bigint(position), verdict, settled_us)"
+    return list(named.selectExpr("count(*)", f"sum(cast({row_hash} as decimal(20)))").collect())
