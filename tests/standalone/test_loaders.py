@@ -13,6 +13,8 @@ ARGUMENTS = {
     "number": "entry",
     "arrived_at": "_fivetran_synced",
     "loaded_at": "_fivetran_synced",
+    "as_of": "newest",
+    "lookback": "all",
 }
 NINE, TEN, ELEVEN = (datetime(2026, 3, 2, hour, tzinfo=UTC) for hour in (9, 10, 11))
 
