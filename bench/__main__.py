@@ -51,6 +51,8 @@ def main() -> None:
     results = report.Results()
     with tempfile.TemporaryDirectory(prefix="resequencer_bench_") as name:
         lake = adapters.stock_lake(Path(name)) if arguments.stock else Lake(Path(name))
+        if arguments.small_tables:
+            adapters.tune_for_small_tables(lake)
         for measure in _measure(lake, chosen, arguments.arrivals, arguments.rounds, baseline):
             results.add(folder, measure)
         if "soak" in chosen:
@@ -72,6 +74,11 @@ def _parser() -> argparse.ArgumentParser:
         help="another checkout, for macro-process, debezium, state…, first-… and wait-…",
     )
     add("--stock", action="store_true", help="use stock dbt-spark, with a profile that only enables Delta")
+    add(
+        "--small-tables",
+        action="store_true",
+        help="with --stock: add the example's two settings for small tables",
+    )
     add("--soak-runs", type=int, default=500, help="runs of row soak; its first hour deletes no data file")
     add("--results", type=Path, default=ROOT / "bench" / "results", help="folder for the results")
     return parser

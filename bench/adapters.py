@@ -10,6 +10,8 @@ from functools import cache, partial
 from multiprocessing import get_context
 from pathlib import Path
 
+import yaml
+
 from bench.arrivals import generate
 from bench.lake import ROOT, Lake
 from bench.measures import AS_OF, RULESETS, Measure, arrivals_table, in_pairs
@@ -37,6 +39,14 @@ def stock_lake(folder: Path) -> Lake:
     # The workers of the Python job import pyarrow and `bench`.
     os.environ.update(PYSPARK_PYTHON=sys.executable, PYTHONPATH=str(ROOT))
     return Lake(folder, ROOT / "integration_tests")
+
+
+def tune_for_small_tables(lake: Lake) -> None:
+    """Give the session as few partitions as the example's profile does."""
+    profile = yaml.safe_load((ROOT / "standalone/example/profiles.yml").read_text())
+    settings = profile["example"]["outputs"]["local"]["server_side_parameters"]
+    for name in ("spark.sql.shuffle.partitions", "spark.databricks.delta.snapshotPartitions"):
+        lake.spark.conf.set(name, settings[name])
 
 
 @cache
