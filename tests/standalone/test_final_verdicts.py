@@ -41,7 +41,7 @@ def catch_mutants(user, wanted):
         "when number <= highest_released": "when false",
         "released_count + accepted_count": "accepted_count",
         "or is_new or": "or stored is null or",
-        "coalesce(earlier_ending,": "coalesce(null,",
+        "when last_number is null": "when true",
     }.items():
         assert old in query
         found = user.rows(f"select {VERDICTS} from ({query.replace(old, new)}) union all select {VERDICTS} from {{s}}.shorter where verdict <> 'pending'")  # fmt: skip

@@ -23,7 +23,8 @@
         Equal copies have no order, so the stored duplicate comes last. Otherwise they could swap their verdicts.
     -#}
     {%- set arrival_order = [
-        "bigint(substring_index(" ~ row_key ~ ", '-', 1))", resequencer.microseconds_of_time(rule.arrived_at, rule.types.get(rule.arrived_at)),
+        "bigint(substring_index(" ~ row_key ~ ", '-', 1))",
+        resequencer.microseconds_of_time(rule.arrived_at, rule.types.get(rule.arrived_at)),
     ] + rule.tiebreak + [
         resequencer.exact_bigint(rule.number, rule.types.get(rule.number)),
         names.reason ~ " <=> 'duplicate'",

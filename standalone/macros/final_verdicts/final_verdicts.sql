@@ -7,6 +7,7 @@
     -#}
     {%- set names, cursor, run = previous_run.names, previous_run.cursor, previous_run.run + 1 -%}
     {%- set rows = '_open_rows' if previous_run.exists else '_guarded_rows' if previous_run.is_guarded else '_valid_rows' -%}
+    {%- set judged = rows ~ ' where is_open or number is not null' if previous_run.exists else rows %}
     -- This is run {{ run }} of final verdicts. {{ resequencer._summary(rule, previous_run) }}
     select * from (
     with {{ resequencer.read_rows(relation, rule, previous_run) }}
@@ -21,7 +22,7 @@
     {{ resequencer.open_rows_with_history(rule, previous_run) }}
 
     {% endif -%}
-    {{ resequencer.judged_rows(rows, rule, previous_run if previous_run.exists else none) }}
+    {{ resequencer.judged_rows(judged, rule, previous_run if previous_run.exists else none) }}
 
     _verdicts as (
 
@@ -56,7 +57,7 @@
 
 {% macro _summary(rule, previous_run) -%}
     {%- if rule.bake_us is none %}Rows wait forever.{% else %}The bake time is {{ rule.bake_us }} microseconds.{% endif -%}
-    {%- if previous_run.clock_us and previous_run.clock_us > 0 -%}
+    {%- if 0 < (previous_run.clock_us or 0) < 253402300800000000 -%}
         {%- set clock = modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=previous_run.clock_us) %}
     -- The previous run's clock was {{ clock }} UTC, which is {{ previous_run.clock_us }}.
     {%- endif -%}
@@ -70,10 +71,8 @@
     {%- if not previous_run.exists -%}{%- do return(new_key) -%}{%- endif -%}
             case
                 when stored is null then {{ new_key }}
-                when stored.is_held and reason = 'duplicate' then raise_error(
-                    {{ resequencer.sql_text(resequencer.stored_twice_error()) }}
-                    || stored.pending_key
-                )
+                when stored.is_held and reason = 'duplicate'
+                    then raise_error({{ resequencer.sql_text(resequencer.stored_twice_error()) }} || stored.pending_key)
                 else stored.pending_key
             end
 {%- endmacro %}

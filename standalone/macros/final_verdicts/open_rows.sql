@@ -1,17 +1,17 @@
 {% macro open_rows_with_history(rule, previous_run) -%}
-    {#- The steps up to `_open_rows`, which has the columns of `_valid_rows`. Beside the open rows are the settled numbers of `_history`. -#}
+    {#- The steps up to `_open_rows`, which has the columns of `_valid_rows`. It also has the settled numbers of `_history`. -#}
     {%- set in_sequence, rereads = 'partition by sequence_hash, sequence_key', previous_run.cursor.rereads -%}
-    {%- set optional = {'load': resequencer.keeps_load(previous_run), 'is_last': rule.is_last, 'total': rule.total} -%}
-    {%- set of_row = ['input_row', 'clock_us', 'fault', 'stored'] + optional.items() | selectattr(1) | map('first') | list -%}
+    {%- set of_row = ['input_row', 'clock_us', 'fault', 'stored'] + resequencer.optional_columns(rule) -%}
+    {%- do of_row.append('load') if resequencer.keeps_load(previous_run) -%}
     {%- set clock = previous_run.clock_us -%}
     _read_and_settled as (
 
         select *, {{ resequencer.sequence_hash(rule) }} as sequence_hash
         from (
-            select sequence_key, number, arrived_us, null as history, arrival, {{ of_row | join(', ') }}
+            select sequence_key, number, arrived_us, null as history, {{ of_row | join(', ') }}
             from {{ '_guarded_rows' if previous_run.is_guarded else '_valid_rows' }}
             union all
-            select sequence_key, number, arrived_us, history, null{{ ', null' * of_row | length }} from _history
+            select sequence_key, number, arrived_us, history{{ ', null' * of_row | length }} from _history
         )
         {%- if rereads %}
         distribute by sequence_hash, sequence_key
@@ -34,19 +34,17 @@
         -- An edited input changes the values, so only the count decides how many rows are new. The unmatched ones are preferred.
         select *, sum(if(stored is null, 1, -1)) over same_load > 0 as is_new
         from _matched
-        window same_load as (
-            {{ in_sequence }}, history is null, number, load
-            order by stored is null, is_unmatched, arrival, {{ rule.tie }} rows unbounded preceding
-        )
+        window same_load as ({{ in_sequence }}, history is null, number, load
+            order by stored is null, is_unmatched, arrived_us, {{ 'tiebreak, ' if rule.tiebreak }}{{ rule.tie }} rows unbounded preceding)
 
     ),
     {%- endif %}
 
-    _with_history as (
+    _open_rows as (
 
         -- A new row counts from the previous run's clock, so that it cannot change the past. That is its effective arrival.
         select
-            sequence_key, sequence_hash, number, arrival, {{ of_row | join(', ') }},
+            sequence_key, sequence_hash, number, arrived_us as own_us, {{ of_row | join(', ') }},
             history is null as is_open,
             {%- if clock is none %}
             arrived_us,
@@ -67,24 +65,6 @@
         from _read_and_settled
         {%- endif %}
         window whole as ({{ in_sequence }})
-
-    ),
-
-    _open_rows as (
-
-        -- Rows with one effective arrival are in the order of their runs.
-        select
-            sequence_key, sequence_hash, number, arrived_us, is_open, highest_released, released_count, {{ of_row | join(', ') }},
-            {%- if rule.has_last %}
-            -- An earlier announcement comes before all of them. `if(false, …)` is a null of the right type.
-            if(last_number is null, null, struct(
-                struct(announced_us as us, 0L as landed_run, if(false, _with_history.arrival, null) as within_run) as arrival,
-                last_number as number
-            )) as earlier_ending,
-            {%- endif %}
-            struct(arrived_us as us, landed_run, arrival as within_run) as arrival
-        from _with_history
-        where is_open or number is not null
 
     ),
 {%- endmacro %}

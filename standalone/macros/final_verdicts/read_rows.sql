@@ -40,15 +40,9 @@
             {%- if keeps_load %}
             {{ rule.loaded_at }} as load,
             {%- endif %}
-            struct(
-                {{ names.arrived_us }} as arrived_us,
-                {%- if cursor.rereads %}
-                if({{ names.settled_run }} is null, {{ names.row_key }}, null) as pending_key,
-                {%- else %}
-                {{ names.row_key }} as pending_key,
-                {%- endif %}
-                {{ names.reason }} in ('waiting_for_predecessor', 'baking') as is_held
-            ) as stored,
+            {%- set key = 'if(' ~ names.settled_run ~ ' is null, ' ~ names.row_key ~ ', null)' if cursor.rereads else names.row_key %}
+            struct({{ names.arrived_us }} as arrived_us, {{ key }} as pending_key,
+                {{ names.reason }} in ('waiting_for_predecessor', 'baking') as is_held) as stored,
             {{ schema.stored_row }} as input_row
         from {{ this }}
         {#- Unlike the partition column `verdict`, `settled_run` lets Spark skip files for both conditions. #}

@@ -31,7 +31,7 @@
             {{ resequencer.expected_end(end, rule.types.get(end)) | indent(4) }} as expected_end,
             {%- endif %}
             {{ names.number }} as number,
-            {{ names.arrived_us }} as arrival,
+            {{ names.arrived_us }} as arrived_us,
             {{ names.verdict }} as verdict,
             {{ names.verdict }} = 'released' or {{ names.reason }} in ('late', 'waiting_for_predecessor', 'baking') as is_first_copy,
             unix_micros({{ names.settled_at }}) as ready_us,
@@ -56,7 +56,7 @@
         select
             *,
             max(announced_last) over whole as last_announced,
-            max(if(announced_last is null, null, arrival)) over whole as announced_us,
+            max(if(announced_last is null, null, arrived_us)) over whole as announced_us,
             if(release_position is null, number, max(number) over (
                 partition by sequence_hash, sequence_key, cast(number as decimal(20, 0)) - release_position
             )) as reaches

@@ -2,12 +2,12 @@
     {#-
         The ordering rules (docs/how-it-works.md) as steps up to `_judged`, with one shuffle and two sorts.
         The steps begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
-          rows     the name of a step with the columns of `_valid_rows`
-          earlier  for a later run of final_verdicts, whose rows also have highest_released and earlier_ending.
+          rows     the rest of a `from` clause, with the columns of `_valid_rows`
+          earlier  for a later run of final_verdicts, whose rows have the further columns of `_open_rows`.
                    Its timers_from_us is the time before which no timer ends, because the bake time was another one
     -#}
     {%- set in_sequence = 'partition by sequence_hash, sequence_key' -%}
-    {%- set by_arrival = 'arrival asc, ' ~ rule.tie ~ ' asc' -%}
+    {%- set by_arrival = resequencer.order_of_copies(rule, earlier) -%}
     {%- set is_timed = 'rejection is null and has_timer' if rule.has_last else 'rejection is null' -%}
     {%- set may_be_late = rule.bake_us is not none or earlier -%}
     {{ resequencer._checked_rows(rows, rule, earlier, in_sequence) }}
@@ -23,9 +23,8 @@
             {%- endif %}
             min(if({{ is_timed }}, arrived_us, null)) over higher as overtaken_us
         from {{ '_bounded' if rule.has_last else '_checked' }}
-        window higher as (
-            {{ in_sequence }} order by number desc, {{ by_arrival }} rows between unbounded preceding and 1 preceding
-        )
+        window higher as ({{ in_sequence }} order by number desc, {{ by_arrival }}
+            rows between unbounded preceding and 1 preceding)
 
     ),
 
@@ -67,7 +66,8 @@
             *,
             case
                 when not is_accepted then null
-                when number = {{ resequencer._expected_number(rule, earlier) }} then arrived_us
+                when number = {{ resequencer._expected_number(rule, earlier) }}
+                    then arrived_us
                 {%- if rule.bake_us is none %}
                 else 9223372036854775807 -- forever
                 {%- else %}
@@ -75,9 +75,8 @@
                 {%- endif %}
             end as waits_until_us
         from _accepted
-        window lower as (
-            {{ in_sequence }} order by number asc, {{ by_arrival }} rows between unbounded preceding and 1 preceding
-        )
+        window lower as ({{ in_sequence }} order by number asc, {{ by_arrival }}
+            rows between unbounded preceding and 1 preceding)
 
     ),
 
@@ -98,7 +97,8 @@
             {%- endif %}
             count(waits_until_us) over up_to as accepted_count
         from _waiting
-        window up_to as ({{ in_sequence }} order by number asc, {{ by_arrival }} rows unbounded preceding)
+        window up_to as ({{ in_sequence }} order by number asc, {{ by_arrival }}
+            rows unbounded preceding)
 
     ),
 
@@ -140,10 +140,33 @@
     ),
 {%- endmacro %}
 
+{% macro order_of_copies(rule, earlier=none) -%}
+    {#- Copies are in the order of arrival. Rows with one effective arrival are in the order of their runs. -#}
+    {%- set parts = ['arrived_us'] + (['landed_run', 'own_us'] if earlier else []) + (['tiebreak'] if rule.tiebreak else []) -%}
+    {%- do return(((['arrival'] if resequencer._compares_arrivals(rule) else parts) + [rule.tie]) | join(' asc, ') ~ ' asc') -%}
+{%- endmacro %}
+
+{% macro _compares_arrivals(rule) -%}
+    {#- Only these rules need the order of different numbers that arrive at the same time. -#}
+    {%- do return(rule.has_last or rule.bake_us == 0) -%}
+{%- endmacro %}
+
+{% macro _arrival(rule, earlier) -%}
+    {#- The order of arrival as one value. Of two tied copies, one that announces the last number comes first. -#}
+    {%- set rest = (['tiebreak'] if rule.tiebreak else []) + ['number'] -%}
+    {%- do rest.append('is_last is not true') if rule.is_last -%}
+    {%- do rest.append('if(total > 0, -total, 0)') if rule.total -%}
+    {%- if earlier -%}
+        struct(arrived_us as us, landed_run, struct(own_us, {{ rest | join(', ') }}) as within_run)
+    {%- else -%}
+        struct(arrived_us as us, {{ rest | join(', ') }})
+    {%- endif -%}
+{%- endmacro %}
+
 {% macro _checked_rows(rows, rule, earlier, in_sequence) -%}
     {#- The steps that give each row its `rejection`. With start='auto', a total names no last number. -#}
     {%- set by_flag = rule.is_last and 'if(is_last, number, null)' -%}
-    {%- set by_total = rule.total and rule.given.start != 'auto' and 'try_add(' ~ rule.start ~ ', total - 1)' -%}
+    {%- set by_total = rule.total and rule.given.start != 'auto' and 'try_add(' ~ rule.start ~ ', nullif(total, 0) - 1)' -%}
     {%- if rule.start == 'lowest_number' -%}
     _started as (
 
@@ -158,6 +181,9 @@
         -- A rejected row has no effect on the others.
         select
             *,
+            {%- if resequencer._compares_arrivals(rule) %}
+            {{ resequencer._arrival(rule, earlier) }} as arrival,
+            {%- endif %}
             {%- if rule.has_last %}
             {{ resequencer.first_not_null([by_flag, by_total]) }} as announced_last,
             {%- endif %}
@@ -180,12 +206,19 @@
 
         -- The first announcement of the last number wins.
         {%- set first = 'min(if(own_rejection is null and announced_last is not null, struct(arrival, announced_last as number), null))' %}
-        select *, {{ resequencer.first_not_null([earlier and 'earlier_ending', first ~ ' over whole']) }} as ending
+        {%- if earlier %}
+        -- That of an earlier run comes before all new rows. `if(false, …)` is a null of the right type.
+        select *, case
+            when last_number is null then {{ first }} over whole
+            else struct(struct(announced_us as us, 0L as landed_run, if(false, _checked.arrival.within_run, null) as within_run) as arrival,
+                last_number as number)
+        end as ending
+        {%- else %}
+        select *, {{ first }} over whole as ending
+        {%- endif %}
         from _checked
-        window whole as (
-            {{ in_sequence }} order by number desc, arrival asc, {{ rule.tie }} asc
-            rows between unbounded preceding and unbounded following
-        )
+        window whole as ({{ in_sequence }} order by number desc, {{ resequencer.order_of_copies(rule, earlier) }}
+            rows between unbounded preceding and unbounded following)
 
     ),
 

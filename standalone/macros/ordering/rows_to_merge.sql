@@ -26,8 +26,9 @@
         {%- do compared.append(resequencer.quoted_name(name)) -%}
         {%- do types.update({compared[-1]: columns[name]}) if columns.get(name) == stored_types[name] -%}
     {%- endfor -%}
+    {%- set checksum = resequencer.checksum_of(compared, types) -%}
     {%- do return({
-        'steps': resequencer._changed_sequences(relation, rule, resequencer.checksum_of(compared, types), [] if columns else compared, row_key),
+        'steps': resequencer._changed_sequences(relation, rule, checksum, [] if columns else compared, row_key),
         'join': 'left semi join _changed_sequences on sequence_key = _sequence',
     }) -%}
 {%- endmacro %}
@@ -94,8 +95,11 @@
 
 {% macro number_of_copy(rule) -%}
     {#- SQL over `_judged`. With a collation, each spelling of a sequence counts its own copies. -#}
-    {%- set spelling = '' if rule.has_plain_key else ', if(' ~ resequencer.is_collated('sequence_key') ~ ', to_json(sequence_key), null)' -%}
-    row_number() over (partition by sequence_hash, sequence_key, number{{ spelling }} order by arrival, {{ rule.tie }})
+    {%- set spelling = ', if(' ~ resequencer.is_collated('sequence_key') ~ ', to_json(sequence_key), null)' -%}
+    row_number() over (
+            partition by sequence_hash, sequence_key, number{{ spelling if not rule.has_plain_key }}
+            order by {{ resequencer.order_of_copies(rule) }}
+        )
 {%- endmacro %}
 
 {% macro row_key_of(rule, sequence, number, copy) -%}

@@ -8,7 +8,7 @@
           total      unannounced_total and is_before_start
           deleted    reaches: the highest number that has arrived together with this one. The rows in between may have been deleted
     -#}
-    {%- set in_order = 'partition by sequence_hash, sequence_key order by number, arrival' -%}
+    {%- set in_order = 'partition by sequence_hash, sequence_key order by number' -%}
     {%- set has_last = resequencer.knows_last_number(known) -%}
     _ranged as (
 
@@ -19,7 +19,8 @@
             {{ resequencer.first_not_null([
                 known.announced and 'last_announced',
                 known.end and 'max(if(lacks_sequence, null, expected_end)) over whole',
-                known.total and known.start and 'max(if(is_before_start, try_add(' ~ known.start ~ ', unannounced_total - 1), null)) over whole',
+                known.total and known.start
+                    and 'max(if(is_before_start, try_add(' ~ known.start ~ ', unannounced_total - 1), null)) over whole',
             ]) }} as last_number,
             {%- endif %}
             {{ resequencer.first_not_null([
@@ -103,7 +104,7 @@
 
         -- With all columns, Spark would infer constraints for minutes.
         select
-            sequence_hash, sequence_key, number, arrival, verdict, is_first_copy, ready_us,
+            sequence_hash, sequence_key, number, verdict, is_first_copy, ready_us,
             {%- if rule.start == 'lowest_number' %}
             lowest_number,
             {%- endif %}
@@ -136,9 +137,9 @@
         A constant total also holds for a sequence whose rows all lie before the start.
     -#}
     {%- if rule.total and rule.given.start == 'auto' -%}
-        {%- do return('if(rejection is null, total, null)') -%}
+        {%- do return('if(rejection is null, nullif(total, 0), null)') -%}
     {%- elif modules.re.fullmatch('[0-9]+', rule.total or '') -%}
-        {%- do return("if(reason = 'before_start', total, null)") -%}
+        {%- do return("if(reason = 'before_start', nullif(total, 0), null)") -%}
     {%- endif -%}
     {%- do return(none) -%}
 {%- endmacro %}

@@ -26,7 +26,7 @@
             {{ rule.number }} as given_number,
             {%- for name, sql in {
                 'given_time': rule.arrived_at, 'given_flag': rule.is_last, 'given_total': rule.total, 'given_end': rule.end,
-                'given_clock': rule.clock.given, 'tiebreak': rule.tiebreak and 'struct(' ~ rule.tiebreak | join(', ') ~ ')',
+                'given_clock': rule.clock.given, 'tiebreak': rule.tiebreak and resequencer._one_value(rule.tiebreak),
             }.items() if sql %}
             {{ sql }} as {{ name }},
             {%- endfor %}
@@ -49,7 +49,8 @@
             {{ resequencer.exact_bigint('given_total', types.get(rule.total)) | indent(4) }} as total,
             {%- endif %}
             {%- if stored_us %}
-            coalesce({{ stored_us }}, {{ time | indent(4) }}) as arrived_us
+            coalesce({{ stored_us }},
+                {{ time | indent(8) }}) as arrived_us
             {%- else %}
             {{ time | indent(4) }} as arrived_us
             {%- endif %}
@@ -60,21 +61,17 @@
 
 {% macro valid_rows(rule, more=[], earliest_clock_us=none, join=none) -%}
     {#- `more` has further columns of `_typed_rows` to keep, and `join` the rest of the `from` clause. -#}
-    {%- set kept = ['input_row', 'sequence_key', 'number', 'arrived_us'] + (['is_last'] if rule.is_last else []) + more -%}
+    {%- set kept = ['input_row', 'sequence_key', 'number', 'arrived_us'] + resequencer.optional_columns(rule) + more -%}
     {%- if rule.clock.follows_data -%}
     {{ resequencer.newest_clock(rule, earliest_clock_us) }}
 
     {% endif -%}
     _valid_rows as (
 
-        -- `fault` names a missing or invalid value. `arrival` is the order of arrival. Sorting by a hash first is faster.
+        -- `fault` names a missing or invalid value. Sorting by a hash first is faster.
         select
             {{ kept | join(', ') }},
-            {%- if rule.total %}
-            nullif(total, 0) as total,
-            {%- endif %}
             {{ resequencer.sequence_hash(rule) }} as sequence_hash,
-            {{ resequencer._arrival(rule) }} as arrival,
             {{ resequencer.clock_us(rule, earliest_clock_us) | indent(4) }} as clock_us,
             {{ resequencer.fault_of_row(rule) }} as fault
         from _typed_rows
@@ -83,6 +80,13 @@
         {%- endif %}
 
     ),
+{%- endmacro %}
+
+{% macro optional_columns(rule) -%}
+    {#- The columns of `_valid_rows` that only some calls have. -#}
+    {%- set names = [] -%}
+    {%- for name in ['tiebreak', 'is_last', 'total'] if rule[name] -%}{%- do names.append(name) -%}{%- endfor -%}
+    {%- do return(names) -%}
 {%- endmacro %}
 
 {% macro fault_of_row(rule) -%}
@@ -120,10 +124,7 @@
     {%- do return(conditions | join(' or ') or 'false') -%}
 {%- endmacro %}
 
-{% macro _arrival(rule) -%}
-    {#- Of two tied copies, one that announces the last number comes first. judged_rows orders the others by their values. -#}
-    {%- set fields = ['arrived_us as us'] + (['tiebreak'] if rule.tiebreak else []) + ['number'] -%}
-    {%- do fields.append('is_last is not true as lacks_flag') if rule.is_last -%}
-    {%- do fields.append('if(total > 0, -total, 0) as by_total') if rule.total -%}
-    struct({{ fields | join(', ') }})
+{% macro _one_value(values) -%}
+    {%- set is_name = values | length == 1 and resequencer.operand(values[0]) == values[0] -%}
+    {%- do return(values[0] if is_name else 'struct(' ~ values | join(', ') ~ ')') -%}
 {%- endmacro %}
