@@ -2,6 +2,13 @@
     {#- The steps up to `_valid_rows`. A later run adds the column `stored`, which is null for a row of the input. -#}
     {%- set names, cursor, schema = previous_run.names, previous_run.cursor, previous_run.schema -%}
     {%- set keeps_load = resequencer.keeps_load(previous_run) -%}
+    {%- set both -%}
+        (
+            select * from _input_rows
+            union all
+            select * from _stored_rows
+        )
+    {%- endset -%}
     {%- if cursor.open_loads -%}
     {{ cursor.open_loads }}
 
@@ -56,7 +63,7 @@
 
     ),
 
-    {{ resequencer.typed_rows(rule, '(select * from _input_rows union all select * from _stored_rows)', 'stored.arrived_us') }}
+    {{ resequencer.typed_rows(rule, both, 'stored.arrived_us') }}
     {%- else %}
 
     {{ resequencer.typed_rows(rule) }}
