@@ -150,6 +150,30 @@ def newest_clocks(
     return clocks[1:]
 
 
+def with_remembered_ids(result: Result, arrivals: Sequence[Arrival]) -> Result:
+    """The verdicts of the macro for sorted keys, from those of the ledger.
+
+    The ledger forgets the ids below its threshold, so a copy is ``late`` there. The macro keeps every row, and
+    calls it a ``duplicate``. Verdicts, times and positions are the same.
+    """
+    firsts: dict[tuple[int, str], int] = {}
+    for position in sorted(range(len(arrivals)), key=result.moments.__getitem__):
+        firsts.setdefault((arrivals[position].key, arrivals[position].message_id), position)
+    snapshots = [
+        replace(
+            snapshot,
+            verdicts=tuple(
+                replace(one, reason="duplicate")
+                if one.reason == "late" and position not in firsts.values()
+                else one
+                for position, one in enumerate(snapshot.verdicts)
+            ),
+        )
+        for snapshot in result.snapshots
+    ]
+    return replace(result, snapshots=tuple(snapshots))
+
+
 def has_key(ruleset: Ruleset, arrival: Arrival | Claim) -> bool:
     """Keys are checked before ids. A message without a key (``invalid_key``) is not counted."""
     if isinstance(arrival, Claim) or arrival.key is None or ruleset.key_type != "sequence":
