@@ -15,7 +15,7 @@
         end)
     {%- endset -%}
     {%- do return(resequencer._conversion(type, {
-        'bigint': sql,
+        'bigint': resequencer.operand(sql),
         '(tiny|small)?int': 'bigint(' ~ sql ~ ')',
         'decimal[(][0-9]+,0[)]': 'try_cast(' ~ sql ~ ' as bigint)',
         '.*': of_text,
@@ -35,6 +35,17 @@
         'timestamp': 'if(' ~ resequencer.operand(sql) ~ ' ' ~ valid_years ~ ', unix_micros(' ~ sql ~ '), null)',
         'string|date|timestamp_ntz': resequencer._microseconds_of_text(resequencer._text_of(sql, type)),
         '.*': of_any,
+    })) -%}
+{%- endmacro %}
+
+{% macro sort_number(sql, type=none) -%}
+    {#- A time or a whole number as a bigint. The highest bigint is invalid, because a window looks for the keys above each key. -#}
+    {%- set whole, time = resequencer.exact_bigint(sql, type), resequencer.microseconds_of_time(sql, type) -%}
+    {%- do return(resequencer._conversion(type, {
+        'timestamp|timestamp_ntz|date': time,
+        '(tiny|small)?int': whole,
+        'bigint|decimal.*|float|double': 'nullif(' ~ whole ~ ', 9223372036854775807)',
+        '.*': 'coalesce(nullif(' ~ whole ~ ', 9223372036854775807), ' ~ time ~ ')',
     })) -%}
 {%- endmacro %}
 
@@ -72,7 +83,7 @@
 
 {% macro exact_boolean(sql, type=none) -%}
     {%- do return(resequencer._conversion(type, {
-        'boolean': sql,
+        'boolean': resequencer.operand(sql),
         '.*': 'try_cast(' ~ resequencer._text_of(sql, type) ~ ' as boolean)',
     })) -%}
 {%- endmacro %}

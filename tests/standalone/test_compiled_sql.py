@@ -27,7 +27,7 @@ def test_an_incremental_run_over_typed_columns_compiles_to_short_flat_sql(user):
     land(2, 1)
     user.models(
         ordered=final_config() + call("resequence", table, **FINAL),
-        misspelled=call("resequence", table, **ARGUMENTS | {"arrived_at": "recieved_at"}),
+        misspelled=call("resequence", table, **ARGUMENTS | {"arrived_at": "timestamp(recieved_at)"}),
     )
     (error,) = user.errors("run").values()
     assert "The argument arrived_at names the column recieved_at, which the input lacks." in error

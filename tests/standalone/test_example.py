@@ -45,7 +45,7 @@ def test_the_example_builds(user):
     shutil.copytree(
         PACKAGE / "example", user.root, ignore=shutil.ignore_patterns("profiles.yml"), dirs_exist_ok=True
     )
-    assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 6
+    assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 7
     first = user.log
     user.dbt("run", "--profile", "shop", "--select", "landed_scans+", "--vars", "{load: 2}")
     assert_prints_the_manual_s_tables("\n" + "\n".join([*first, *user.log]) + "\n")

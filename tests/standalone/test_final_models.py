@@ -47,7 +47,7 @@ def merge(user, model, query):
 
 
 def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
-    names = ["ordered_events", "consumer", "next_expected", "completeness", "gaps", "bypassed"]
+    names = ["ordered_events", "consumer", "status", "gaps", "bypassed"]
     user.models(**dict(zip(names, blocks(PAGE, "sql"), strict=False)))
     (user.root / "models/tests.yml").write_text(blocks(PAGE, "yaml")[0])
     table = user.append("raw", COLUMNS, [(7, 1, "a", 1), (7, 3, "b", 1)]).strip("'")
@@ -58,7 +58,7 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     user.models(
         order_events=f"select order_id, version, upper(status) as status, load_id, now() as received_at from {table}"
     )
-    assert [one.status for one in user.dbt("build")].count("pass") == 3
+    assert [one.status for one in user.dbt("build")].count("pass") == 4
     assert user.log == []
     header, *wanted = first_table(PAGE)
     shown = ", ".join(f"nvl(string({name}), '')" for name in header)
@@ -70,8 +70,8 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     user.rows("drop table {s}.raw")
     for query, rows in {
         "select version, release_position from {s}.consumer": [(1, 1), (2, 2), (3, 3)],
-        "select * from {s}.next_expected": [(7, 4, 0), (8, 1, 1)],
-        "select order_id, missing_count, is_complete from {s}.completeness": [(7, 0, False), (8, 1, False)],
+        "select order_id, next_expected, pending_count from {s}.status": [(7, 4, 0), (8, 1, 1)],
+        "select order_id, missing_count, is_complete from {s}.status": [(7, 0, False), (8, 1, False)],
         "select * from {s}.gaps": [(8, 1, 1, "open")],
         "select order_id, version, reason from {s}.bypassed": [(7, 3, "duplicate")],
     }.items():

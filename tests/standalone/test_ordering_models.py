@@ -87,6 +87,8 @@ def test_a_wrong_argument_is_an_error_of_one_sentence(user):
         ("start", "auto", "bake_time is missing, but it must be given with start='auto'."),
         ("as_of", "yesterday", "as_of is 'yesterday', but"),
         ("max_lag", "2h", "as_of is '1970-01-01T00:00:20Z', but it must be 'newest' with max_lag."),
+        ("sort_key", "second", "number is 'n', but it must be left out with sort_key"),
+        ("message_id", "place", "message_id is 'place', but it must be left out, because it needs sort_key."),
         ("prefix", "a b", "prefix is 'a b', but"),
     ):
         user.models(wrong=call("resequence", "'events'", **ARGUMENTS | {name: value}))

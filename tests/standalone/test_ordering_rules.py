@@ -122,7 +122,7 @@ def test_gaps_need_no_time(user):
     assert [user.rows(one) for one in user.compiled(model, model.replace(", start='auto'", ""), status)] == [
         [(7, 8, "open")],
         [(1, 4, "open"), (7, 8, "open")],
-        [(7, 2, 1, 1, 0, 2, None, False, None)],
+        [(7, 2, 1, 1, 0, 2, None, False, None, 6, *[None] * 5)],
     ]
 
 
@@ -151,11 +151,10 @@ def test_an_expected_end_and_a_total_show_missing_numbers(user):
     assert [row.id for row in status if row.is_complete] == ["whole"]
 
 
-def test_the_manual_finds_missing_days_hours_and_counters(user):
+def test_the_manual_finds_missing_days_and_hours(user):
     inputs = {
         "daily_totals": "select date '2026-01-01' + n as day from values (0), (1), (4), (29) as days (n)",
         "readings": "select 'a' as meter, timestamp '2026-01-01 00:10:00Z' + make_dt_interval(0, n) as read_at from values (0), (3) as hours (n)",
-        "uplinks": "select 'd' as device, counter, timestamp_seconds(at) as received_at from (select posexplode(sequence(1, 30) || array(2, 1, 5)) as (at, counter))",
     }
     found = []
     for model, (name, rows) in zip(
@@ -174,7 +173,6 @@ def test_the_manual_finds_missing_days_hours_and_counters(user):
     ]
     assert len(found[1]) == 1
     assert found[1][0][0].endswith(", 2}")
-    assert found[2] == [("{d, 1, 3, 4, open}",)]
     with pytest.raises(Exception, match=r"such as unix_date\(date\(day\)\)"):
         user.rows(*user.compiled(call("missing_numbers", f"'{user.schema}.daily_totals'", number="day")))
 

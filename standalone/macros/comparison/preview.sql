@@ -26,7 +26,7 @@
         "bigint(substring_index(" ~ row_key ~ ", '-', 1))",
         resequencer.microseconds_of_time(rule.arrived_at, rule.types.get(rule.arrived_at)),
     ] + rule.tiebreak + [
-        resequencer.exact_bigint(rule.number, rule.types.get(rule.number)),
+        resequencer.number_of(rule, rule.number),
         names.reason ~ " <=> 'duplicate'",
         "bigint(substring_index(" ~ row_key ~ ", '-', -1))",
     ] -%}

@@ -69,3 +69,14 @@ macros:
       - {name: columns, type: any, description: "The key columns with their SQL, if the model computes them."}
       - {name: truncated_when, type: "optional[string]", description: The model's argument of this name.}
       - {name: debezium, type: any, description: "The arguments of the model's debezium(), without the relation."}
+  - name: test_no_stuck_sequence
+    description: >
+      Data test of a status. It warns if a sequence's newest rows are all bypassed, or if it has held a row for too long.
+      Bypassed rows are the sign of a counter that has restarted or wrapped. There are three remedies: a boot id in sequence,
+      the sender's time as sort_key, or the ledger's restart and wrap_at.
+    arguments:
+      - {name: model, type: relation, description: A model of status_of_verdicts or sequence_status.}
+      - {name: max_bypassed, type: integer, description: How many rows in a row may be bypassed. The default is 9.}
+      - {name: max_wait, type: string, description: How long a row may be held. The default is 1h.}
+      - {name: recent, type: string, description: "Bypassed rows count for this long, measured from the newest arrival. The default is 1d."}
+      - {name: prefix, type: string, description: The status's argument of this name.}

@@ -10,7 +10,7 @@
     {%- endif -%}
 
     {#- These arguments are also computed on the stored rows, where they would describe the model's own files. -#}
-    {%- set of_stored_rows = rule.sequence + rule.tiebreak + [rule.number, rule.is_last, rule.total, rule.loaded_at] -%}
+    {%- set of_stored_rows = rule.sequence + rule.tiebreak + rule.message_id + [rule.number, rule.is_last, rule.total, rule.loaded_at] -%}
     {%- for sql in of_stored_rows if modules.re.search('(?i)\\b(_metadata[.]|input_file_\\w+ *[(])', sql | string) -%}
         {%- do exceptions.raise_compiler_error(
             'With loaded_at, an argument cannot be ' ~ sql ~ '. Fix: select that as a column in the input, and give its name.'

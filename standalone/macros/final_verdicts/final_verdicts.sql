@@ -7,7 +7,7 @@
     -#}
     {%- set names, cursor, run = previous_run.names, previous_run.cursor, previous_run.run + 1 -%}
     {%- set rows = '_open_rows' if previous_run.exists else '_guarded_rows' if previous_run.is_guarded else '_valid_rows' -%}
-    {%- set judged = rows ~ ' where is_open or number is not null' if previous_run.exists else rows %}
+    {%- set judged = rows ~ '\n        where is_open or number is not null' if previous_run.exists else rows %}
     -- This is run {{ run }} of final verdicts. {{ resequencer._summary(rule, previous_run) }}
     select * from (
     with {{ resequencer.read_rows(relation, rule, previous_run) }}
@@ -32,6 +32,9 @@
             if(verdict = 'pending', null, {{ run }}L) as {{ names.settled_run }},
             -- Later runs, status_of_verdicts and gaps_of_verdicts read these columns.
             number as {{ names.number }},
+            {%- if rule.is_sorted %}
+            given_number as {{ names.sort_key }},
+            {%- endif %}
             arrived_us as {{ names.arrived_us }},
             {%- if rule.has_last %}
             if(own_rejection is null and arrived_us = ending.arrival.us and announced_last = ending.number, announced_last, null)
@@ -56,10 +59,15 @@
 {%- endmacro %}
 
 {% macro _summary(rule, previous_run) -%}
-    {%- if rule.bake_us is none %}Rows wait forever.{% else %}The bake time is {{ rule.bake_us }} microseconds.{% endif -%}
+    {%- if rule.bake_us is none -%}
+        Rows wait forever.
+    {%- else -%}
+        The bake time is {{ rule.given.bake_time }}, or {{ rule.bake_us }} microseconds.
+    {%- endif -%}
     {%- if 0 < (previous_run.clock_us or 0) < 253402300800000000 -%}
         {%- set clock = modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=previous_run.clock_us) %}
-    -- The previous run's clock was {{ clock }} UTC, which is {{ previous_run.clock_us }}.
+    -- The previous run's clock was {{ clock }} UTC, or {{ previous_run.clock_us }}.
+        {%- if previous_run.cursor.load is not none %} Its cursor, the newest load, was {{ previous_run.cursor.load }}.{% endif %}
     {%- endif -%}
 {%- endmacro %}
 

@@ -37,6 +37,9 @@
             {{ names.number }} as number,
             {{ names.arrived_us }} as arrived_us,
             {{ names.release_position }} as position,
+            {%- if rule.message_id %}
+            {{ resequencer.message_id_of(rule) }} as message_id,
+            {%- endif %}
             {%- if rule.has_last %}
             {{ names.last_number }} as last_number,
             {%- endif %}
@@ -55,6 +58,9 @@
         select /*+ broadcast(_open_sequences) */
             open_key as sequence_key,
             if(is_first_copy and number >= lowest_open_number, number, null) as number,
+            {%- if rule.message_id %}
+            if(is_first_copy and number >= lowest_open_number, message_id, null) as message_id,
+            {%- endif %}
             min(arrived_us) as arrived_us,
             struct(
                 {%- if rule.has_last %}
@@ -66,7 +72,7 @@
             ) as history
         from _stored_verdicts
         inner join _open_sequences on sequence_key = open_key
-        group by 1, 2
+        group by 1, 2{{ ', 3' if rule.message_id }}
 
     ),
 {%- endmacro %}

@@ -3,15 +3,19 @@
     {%- set in_sequence, rereads = 'partition by sequence_hash, sequence_key', previous_run.cursor.rereads -%}
     {%- set of_row = ['input_row', 'clock_us', 'fault', 'stored'] + resequencer.optional_columns(rule) -%}
     {%- do of_row.append('load') if resequencer.keeps_load(previous_run) -%}
+    {%- do of_row.append('given_number') if rule.is_sorted -%}
+    {%- set of_history = [] -%}
+    {%- for name in of_row -%}{%- do of_history.append(name if name == 'message_id' else 'null') -%}{%- endfor -%}
     {%- set clock = previous_run.clock_us -%}
     _read_and_settled as (
 
+        -- The rows that this run has read, and the history of their sequences.
         select *, {{ resequencer.sequence_hash(rule) }} as sequence_hash
         from (
             select sequence_key, number, arrived_us, null as history, {{ of_row | join(', ') }}
             from {{ '_guarded_rows' if previous_run.is_guarded else '_valid_rows' }}
             union all
-            select sequence_key, number, arrived_us, history{{ ', null' * of_row | length }} from _history
+            select sequence_key, number, arrived_us, history, {{ of_history | join(', ') }} from _history
         )
         {%- if rereads %}
         distribute by sequence_hash, sequence_key

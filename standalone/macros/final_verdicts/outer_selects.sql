@@ -5,7 +5,7 @@
     -#}
     {%- set needed = names.values() | reject('in', [names.settled_at, names.lateness_ms]) | map('lower') | list -%}
     {%- set of_input = input_names | map('lower') | list -%}
-    {%- for sql in rule.sequence + rule.tiebreak + [rule.number, rule.is_last, rule.total, rule.loaded_at] if sql -%}
+    {%- for sql in rule.sequence + rule.tiebreak + rule.message_id + [rule.number, rule.is_last, rule.total, rule.loaded_at] if sql -%}
         {%- set words = modules.re.findall('\\w+', sql | lower) -%}
         {%- do needed.extend(words if modules.re.fullmatch('[A-Za-z_]\\w*', sql) else words | select('in', of_input) | list) -%}
     {%- endfor -%}

@@ -10,7 +10,7 @@
           rule            the rule with_input_types
           is_guarded      whether the query must stop if no row is valid
     -#}
-    {%- set names, hashes = resequencer.verdict_names(rule.prefix), resequencer.hashes_of_rule(relation, rule) -%}
+    {%- set names, hashes = resequencer.verdict_names(rule.prefix, rule.is_sorted), resequencer.hashes_of_rule(relation, rule) -%}
     {%- do resequencer.check_first_build() -%}
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
@@ -81,7 +81,7 @@
 {%- endmacro %}
 
 {% macro _check_continuation(stored, hashes, rule) -%}
-    {%- for name in hashes.definition if hashes.definition[name] != stored.definition[name] -%}
+    {%- for name in hashes.definition if hashes.definition[name] != stored.definition.get(name) -%}
         {%- do exceptions.raise_compiler_error(
             'The argument ' ~ name ~ ' of ' ~ model.name ~ ' has changed, which could contradict its stored verdicts.'
             ~ ' Fix: restore it, or run this model once with --full-refresh. That loses the rows that the input no longer has.'

@@ -2,6 +2,11 @@
     {#- The steps up to `_valid_rows`. A later run adds the column `stored`, which is null for a row of the input. -#}
     {%- set names, cursor, schema = previous_run.names, previous_run.cursor, previous_run.schema -%}
     {%- set keeps_load = resequencer.keeps_load(previous_run) -%}
+    {#- The union must not convert these values if the two sides may have other types. -#}
+    {%- set given = dict(rule) -%}
+    {%- for name in ['is_last', 'total'] + ([] if rule.is_sorted else ['number']) if rule[name] and not schema.has_stored_types -%}
+        {%- do given.update({name: 'string(' ~ rule[name] ~ ')'}) -%}
+    {%- endfor -%}
     {%- set both -%}
         (
             select * from _input_rows
@@ -20,10 +25,10 @@
         -- One row per input row, with the values of the arguments.
         {%- else %}
 
-        -- The input's rows of the loads that may have rows without a verdict, with the values of the arguments.
+        -- The input's rows above the cursor, and those of older loads that may lack a verdict, with the values of the arguments.
         {%- endif %}
         select
-            {{ resequencer.given_values(dict(rule, sequence_key=schema.sequence_key), resequencer._stops(rule, previous_run)) }}
+            {{ resequencer.given_values(dict(given, sequence_key=schema.sequence_key), resequencer._stops(rule, previous_run)) }}
             {%- if keeps_load %}
             {{ rule.loaded_at }} as load,
             {%- endif %}
@@ -43,7 +48,7 @@
 
         -- The model's pending rows{{ ', and its rows of those loads' if cursor.rereads }}. A held row waits for a lower number.
         select
-            {{ resequencer.given_values(dict(rule, arrived_at='null')) }}
+            {{ resequencer.given_values(dict(given, arrived_at='null')) }}
             {%- if keeps_load %}
             {{ rule.loaded_at }} as load,
             {%- endif %}
@@ -69,7 +74,7 @@
     {{ resequencer.typed_rows(rule) }}
     {%- endif %}
 
-    {% set kept = {'load': keeps_load, 'stored': previous_run.exists, 'given_number': previous_run.is_guarded} -%}
+    {% set kept = {'load': keeps_load, 'stored': previous_run.exists, 'given_number': previous_run.is_guarded or rule.is_sorted} -%}
     {{ resequencer.valid_rows(rule, kept.items() | selectattr(1) | map('first') | list, previous_run.clock_us) }}
 {%- endmacro %}
 

@@ -3,10 +3,11 @@
     Users' tables have these values, so they must not change. tests/standalone/test_final_verdicts.py pins them.
 -#}
 
-{% macro verdict_names(prefix) -%}
+{% macro verdict_names(prefix, is_sorted=false) -%}
     {#-
         The added columns, by their names in the macros. docs/final-verdicts.md describes the public ones.
-          number         the row's number
+          number         the row's number, or its sort key as a bigint
+          sort_key       that key in its own type. Only a model with sort_key has this column
           total          see unannounced_total
           arrived_us     its effective arrival
           last_number    the sequence's last number, in the row that announced it
@@ -25,6 +26,7 @@
         {%- do names.update({name: prefix ~ stored}) -%}
     {%- endfor -%}
     {%- do names.update({'row_key': resequencer.row_key_name(prefix)}) -%}
+    {%- do names.update({'sort_key': prefix ~ '_sort_key'}) if is_sorted -%}
     {%- do return(names) -%}
 {%- endmacro %}
 
@@ -46,9 +48,12 @@
     -#}
     {%- set definition = {} -%}
     {%- for name, value in {
-        'sequence': rule.sequence, 'number': rule.number, 'start': rule.given.start | string,
+        'sequence': rule.sequence, 'number': none if rule.is_sorted else rule.number, 'start': rule.given.start | string,
         'is_last': rule.given.is_last, 'total': rule.given.total and rule.given.total | string,
     }.items() -%}
+        {%- do definition.update({name: resequencer.definition_hash(value)}) -%}
+    {%- endfor -%}
+    {%- for name, value in {'sort_key': rule.number, 'message_id': rule.message_id}.items() if rule.is_sorted -%}
         {%- do definition.update({name: resequencer.definition_hash(value)}) -%}
     {%- endfor -%}
     {%- do return({

@@ -4,7 +4,7 @@ macros:
     arguments:
       - &relation {name: relation, type: relation, description: "The input. Without loaded_at, it must keep its rows."}
       - &sequence {name: sequence, type: any, description: "The column or columns that name a sequence. With none, all rows are one sequence."}
-      - &number {name: number, type: string, description: The column with the consecutive whole numbers.}
+      - &number {name: number, type: "optional[string]", description: The column with the consecutive whole numbers.}
       - &arrived_at {name: arrived_at, type: "optional[string]", description: The time of arrival. Only resequence and bake_time need it.}
       - &bake_time {name: bake_time, type: "optional[string]", description: "How long a row waits for lower numbers, such as 10m. None waits forever."}
       - &start {name: start, type: any, description: "The first number, or auto. The default is 1."}
@@ -16,6 +16,8 @@ macros:
       - {name: loaded_at, type: "optional[string]", description: "A time, a number or such a text that grows with each load. It makes verdicts final."}
       - {name: lookback, type: any, description: "With all, a run finds new rows in every load. A duration or a number is a distance below the newest stored load."}
       - &max_lag {name: max_lag, type: "optional[string]", description: "With as_of newest: how far the clock may be behind the current time, such as 2h."}
+      - &sort_key {name: sort_key, type: "optional[string]", description: "A time, a date or a whole number that orders the rows, instead of number. It needs a bake time."}
+      - &message_id {name: message_id, type: any, description: "With sort_key: the column or columns that make a row with the same key a duplicate."}
   - name: sequence_status
     description: One row per sequence of a relation, with its next expected number, its counts and whether it is complete.
     arguments: &arguments
@@ -32,6 +34,8 @@ macros:
       - *prefix
       - &end {name: end, type: any, description: "The expected last number, or SQL for it."}
       - *max_lag
+      - *sort_key
+      - *message_id
   - name: missing_numbers
     description: One row per gap in the sequences of a relation, with its range and whether it is open or skipped.
     arguments: *arguments
@@ -42,6 +46,7 @@ macros:
       - {name: sequence, type: any, description: That model's argument of this name.}
       - *end
       - {name: prefix, type: string, description: That model's argument of this name. It also starts the names of the result's columns.}
+      - {name: sort_key, type: "optional[string]", description: "That model's argument of this name. Only a CTE or a unit test needs it."}
   - name: gaps_of_verdicts
     description: The columns of missing_numbers, from the stored verdicts of a model of resequence with loaded_at.
     arguments: *of_verdicts

@@ -1,6 +1,6 @@
 {% macro judged_rows(rows, rule, earlier=none) -%}
     {#-
-        The ordering rules (docs/how-it-works.md) as steps up to `_judged`, with one shuffle and two sorts.
+        The ordering rules (docs/how-it-works.md) as steps up to `_judged`, with one shuffle and two sorts. `number` may be a sort key.
         The steps begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
           rows     the rest of a `from` clause, with the columns of `_valid_rows`
           earlier  for a later run of final_verdicts, whose rows have the further columns of `_open_rows`.
@@ -8,25 +8,17 @@
     -#}
     {%- set in_sequence = 'partition by sequence_hash, sequence_key' -%}
     {%- set by_arrival = resequencer.order_of_copies(rule, earlier) -%}
-    {%- set is_timed = 'rejection is null and has_timer' if rule.has_last else 'rejection is null' -%}
+    {%- set finds_start = rule.start is none and not rule.is_sorted -%}
+    {%- set waits = "'baking'" if rule.is_sorted else "'waiting_for_predecessor'" -%}
+    {%- set bypassed = "'late', 'duplicate'" ~ (", 'before_start'" if rule.start else '') ~ (", 'after_last'" if rule.has_last else '') -%}
     {%- set may_be_late = rule.bake_us is not none or earlier -%}
     {{ resequencer._checked_rows(rows, rule, earlier, in_sequence) }}
 
-    _compared as (
-
-        -- `higher` has the rows of higher numbers, and the earlier copies of this number. The first of them has overtaken this row.
-        select
-            *,
-            rejection is null and not min(if(rejection is null, number, null)) over higher <=> number as is_first_copy,
-            {%- if rule.bake_us == 0 %}
-            min(if(rejection is null, arrival, null)) over higher < arrival as is_overtaken,
-            {%- endif %}
-            min(if({{ is_timed }}, arrived_us, null)) over higher as overtaken_us
-        from {{ '_bounded' if rule.has_last else '_checked' }}
-        window higher as ({{ in_sequence }} order by number desc, {{ by_arrival }}
-            rows between unbounded preceding and 1 preceding)
-
-    ),
+    {% if rule.is_sorted -%}
+    {{ resequencer._compared_keys(rule, in_sequence, by_arrival) }}
+    {%- else -%}
+    {{ resequencer._compared_numbers(rule, in_sequence, by_arrival) }}
+    {%- endif %}
 
     _accepted as (
 
@@ -39,7 +31,7 @@
                 when not is_first_copy then false
                 {%- if earlier %}
                 -- Late: an earlier run has released a higher number.
-                when number <= highest_released then false
+                when {{ 'number < highest_released or not is_open' if rule.is_sorted else 'number <= highest_released' }} then false
                 {%- endif %}
                 {%- if rule.bake_us == 0 %}
                 -- Late: without a wait, a higher number is released as it arrives.
@@ -61,6 +53,21 @@
 
     _waiting as (
 
+        {%- if rule.is_sorted %}
+
+        -- A row waits until it, an equal key or a higher one has baked. A key that has been released waits for nothing.
+        select
+            *,
+            case
+                when not is_accepted then null
+                {%- if earlier %}
+                when number = highest_released then arrived_us
+                {%- endif %}
+                else greatest({{ resequencer._timer_end('baking_since_us', rule, earlier) }}, arrived_us)
+            end as waits_until_us
+        from _accepted
+        {%- else %}
+
         -- The expected number waits for nothing. A number above a gap waits until the first timer at or above it ends.
         select
             *,
@@ -77,6 +84,7 @@
         from _accepted
         window lower as ({{ in_sequence }} order by number asc, {{ by_arrival }}
             rows between unbounded preceding and 1 preceding)
+        {%- endif %}
 
     ),
 
@@ -86,7 +94,7 @@
         select
             *,
             max(waits_until_us) over up_to as ready_us,
-            {%- if rule.start is none %}
+            {%- if finds_start %}
             first(waits_until_us, true) over up_to as first_ready_us,
             {%- endif %}
             {%- if rule.has_last %}
@@ -116,10 +124,10 @@
                 {%- if rule.has_last %}
                 when number > ending.number and (was_held_at_ending or ready_us > ending.arrival.us) then 'after_last'
                 {%- endif %}
-                {%- if rule.start is none %}
+                {%- if finds_start %}
                 when first_ready_us > clock_us{{ ' and highest_released is null' if earlier }} then 'baking'
                 {%- endif %}
-                when ready_us > clock_us then 'waiting_for_predecessor'
+                when ready_us > clock_us then {{ waits }}
             end as reason
         from _ready
 
@@ -131,8 +139,8 @@
             *,
             case
                 when reason is null then 'released'
-                when reason in ('waiting_for_predecessor', 'baking', 'after_clock') then 'pending'
-                when reason in ('late', 'duplicate', 'before_start', 'after_last') then 'bypass'
+                when reason in ({{ waits }}{{ ", 'baking'" if finds_start }}, 'after_clock') then 'pending'
+                when reason in ({{ bypassed }}) then 'bypass'
                 else 'failure'
             end as verdict
         from _explained
@@ -190,7 +198,7 @@
             case
                 when arrived_us > clock_us then 'after_clock'
                 when fault is not null then fault
-                {%- if rule.given.start != 'auto' %}
+                {%- if rule.given.start != 'auto' and not rule.is_sorted %}
                 when number < {{ rule.start }} then 'before_start'
                 {%- endif %}
                 {%- if by_flag and by_total %}
@@ -242,6 +250,61 @@
 
     ),
     {%- endif %}
+{%- endmacro %}
+
+{% macro _compared_numbers(rule, in_sequence, by_arrival) -%}
+    _compared as (
+
+        -- `higher` has the rows of higher numbers, and the earlier copies of this number. The first to arrive has overtaken this row.
+        -- Its lowest number is this one only if an earlier copy exists.
+        select
+            *,
+            rejection is null and not min(if(rejection is null, number, null)) over higher <=> number as is_first_copy,
+            {%- if rule.bake_us == 0 %}
+            min(if(rejection is null, arrival, null)) over higher < arrival as is_overtaken,
+            {%- endif %}
+            min(if(rejection is null{{ ' and has_timer' if rule.has_last }}, arrived_us, null)) over higher as overtaken_us
+        from {{ '_bounded' if rule.has_last else '_checked' }}
+        window higher as ({{ in_sequence }} order by number desc, {{ by_arrival }}
+            rows between unbounded preceding and 1 preceding)
+
+    ),
+{%- endmacro %}
+
+{% macro _compared_keys(rule, in_sequence, by_arrival) -%}
+    _first_copies as (
+
+        {%- if rule.message_id %}
+
+        -- A later row with the same key and id is a copy. A row without an id never is.
+        select
+            *,
+            rejection is null and (
+                lag(if(rejection is null, number, null)) over copies = number and lag(message_id) over copies = message_id
+            ) is not true as is_first_copy
+        from _checked
+        window copies as ({{ in_sequence }} order by number desc, message_id asc, {{ by_arrival }})
+        {%- else %}
+
+        -- Without message_id, no row is a copy.
+        select *, rejection is null as is_first_copy from _checked
+        {%- endif %}
+
+    ),
+
+    _compared as (
+
+        -- The first row with a higher key has overtaken this row. An equal key starts its timer, too.
+        select
+            *,
+            min(if(rejection is null, arrived_us, null)) over higher as overtaken_us,
+            min(if(rejection is null, arrived_us, null)) over equal_or_higher as baking_since_us
+        from _first_copies
+        window
+            higher as ({{ in_sequence }} order by number desc range between unbounded preceding and 1 preceding),
+            equal_or_higher as ({{ in_sequence }} order by number desc range unbounded preceding)
+
+    ),
 {%- endmacro %}
 
 {% macro _expected_number(rule, earlier) -%}

@@ -1,12 +1,13 @@
 {% macro missing_numbers(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none, sort_key=none, message_id=none
 ) -%}
+    {%- do resequencer.refuse_sort_key('missing_numbers') if sort_key is not none or message_id is not none -%}
     {%- set rule = resequencer.ordering_rule(
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag, end=end
     ) -%}
     {%- do resequencer.refuse_incremental_model('missing_numbers') -%}
-    {%- set rule = resequencer.with_input_types(rule, relation, resequencer.known_columns(relation)) -%}
+    {%- set rule = resequencer.with_input_types(dict(rule, needs_numbers=true), relation, resequencer.known_columns(relation)) -%}
     {%- set is_checked = resequencer.check_valid_rows(relation, rule, stops=true) and config.get('materialized') == 'table' -%}
 
     {{ resequencer.gaps_per_sequence(resequencer.verdicts_for_gaps(relation, rule, not is_checked), rule.sequence, prefix) }}

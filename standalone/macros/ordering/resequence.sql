@@ -1,18 +1,19 @@
 {% macro resequence(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none, max_lag=none
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none, max_lag=none,
+    sort_key=none, message_id=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag,
-        loaded_at=loaded_at, lookback=lookback
+        loaded_at=loaded_at, lookback=lookback, sort_key=sort_key, message_id=message_id
     ) -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
     {%- do resequencer.check_argument(start != 'auto' or bake_time is not none, 'bake_time', none, "given with start='auto'") -%}
     {%- if loaded_at -%}
-        {%- do resequencer.note_arguments({
+        {%- do resequencer.note_arguments(dict({
             'sequence': sequence, 'number': number, 'arrived_at': arrived_at, 'bake_time': bake_time, 'start': start,
             'is_last': is_last, 'total': total, 'tiebreak': tiebreak, 'prefix': prefix,
-        }) -%}
+        }, **({'sort_key': sort_key, 'message_id': message_id} if sort_key else {}))) -%}
         {%- set previous_run = resequencer.previous_verdict_run(relation, rule) -%}
         {{- resequencer.final_verdicts(relation, previous_run.rule, previous_run) -}}
     {%- else -%}

@@ -45,7 +45,7 @@
             null as {{ maybe_missing | join(', null as ') }},
             {%- endif %}
             {{ rule.sequence_key }} as _sequence,
-            {{ resequencer.exact_bigint(rule.number, rule.types.get(rule.number)) | indent(4) }} as _number,
+            {{ resequencer.number_of(rule, rule.number) | indent(4) }} as _number,
             {{ checksum }} as _row_checksum
         from {{ relation }}
 

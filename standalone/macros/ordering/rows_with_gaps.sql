@@ -7,6 +7,7 @@
           end        expected_end: the argument end
           total      unannounced_total and is_before_start
           deleted    reaches: the highest number that has arrived together with this one. The rows in between may have been deleted
+          sorted     sort_key: the key in its own type. Such rows have no gaps
     -#}
     {%- set in_order = 'partition by sequence_hash, sequence_key order by number' -%}
     {%- set has_last = resequencer.knows_last_number(known) -%}
@@ -86,7 +87,7 @@
     {#- Returns the `steps` from the input to `_verdict_rows`, and `known` for rows_with_gaps. A model of final verdicts gives the same. -#}
     {%- set total = resequencer.unannounced_total(rule) -%}
     {%- set end = rule.end and resequencer.expected_end('given_end', rule.types.get(rule.end)) -%}
-    {%- set kept = (['lacks_sequence', 'given_end'] if end else []) + (['given_number'] if is_guarded else []) -%}
+    {%- set kept = (['lacks_sequence', 'given_end'] if end else []) + (['given_number'] if is_guarded or rule.is_sorted else []) -%}
     {%- set steps -%}
     {{ resequencer.input_rows(relation, rule) }}
 
@@ -104,7 +105,11 @@
 
         -- With all columns, Spark would infer constraints for minutes.
         select
-            sequence_hash, sequence_key, number, verdict, is_first_copy, ready_us,
+            sequence_hash, sequence_key, number, verdict, is_first_copy, ready_us, arrived_us,
+            if(reason in ('waiting_for_predecessor', 'baking'), clock_us, null) as held_until_us,
+            {%- if rule.is_sorted %}
+            given_number as sort_key,
+            {%- endif %}
             {%- if rule.start == 'lowest_number' %}
             lowest_number,
             {%- endif %}
@@ -127,7 +132,9 @@
     {%- endset -%}
     {%- do return({
         'steps': steps,
-        'known': {'start': rule.start, 'announced': rule.has_last, 'end': rule.end, 'total': total, 'deleted': false},
+        'known': {
+            'start': rule.start, 'announced': rule.has_last, 'end': rule.end, 'total': total, 'deleted': false, 'sorted': rule.is_sorted,
+        },
     }) -%}
 {%- endmacro %}
 

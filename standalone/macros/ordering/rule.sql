@@ -1,14 +1,23 @@
 {% macro ordering_rule(
     relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix,
-    max_lag=none, loaded_at=none, lookback=none, end=none
+    max_lag=none, loaded_at=none, lookback=none, end=none, sort_key=none, message_id=none
 ) -%}
     {#-
         The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL, or none if the call lacks them.
         Those in `given` are as the call wrote them. with_input_types adds further entries.
-          start  the first number. It is none if the bake time finds it, and 'lowest_number' for 'auto' without a bake time
+          number  the argument number or sort_key. With the latter, the rule `is_sorted`
+          start   the first number. It is none if the bake time finds it, and 'lowest_number' for 'auto' without a bake time
     -#}
     {%- do resequencer.check_relation_argument(relation) -%}
-    {%- do resequencer.check_sql_argument('number', number, is_optional=false) -%}
+    {%- if sort_key is none -%}
+        {%- do resequencer.check_argument(number is not none, 'number', none, 'given, unless the rows have a sort_key') -%}
+        {%- do resequencer.check_sql_argument('number', number) -%}
+        {%- do resequencer.check_argument(message_id is none, 'message_id', message_id, 'left out, because it needs sort_key') -%}
+    {%- else -%}
+        {%- do resequencer._check_sort_key(sort_key, bake_time, {
+            'number': number, 'start': none if start == 1 else start, 'is_last': is_last, 'total': total, 'end': end,
+        }) -%}
+    {%- endif -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at) -%}
     {%- do resequencer.check_argument(arrived_at or bake_time is none, 'arrived_at', none, 'given with bake_time') -%}
     {%- do resequencer.check_sql_argument('is_last', is_last) -%}
@@ -25,11 +34,13 @@
     {%- do return({
         'sequence': columns,
         'sequence_key': resequencer.sequence_key_of(columns),
-        'number': number,
+        'number': number or sort_key,
+        'is_sorted': sort_key is not none,
+        'message_id': resequencer.list_argument('message_id', message_id),
         'arrived_at': arrived_at,
         'tiebreak': resequencer.list_argument('tiebreak', tiebreak),
         'bake_us': resequencer._bake_time_us(bake_time),
-        'start': start ~ 'L' if is_number else 'lowest_number' if bake_time is none else none,
+        'start': none if sort_key else start ~ 'L' if is_number else 'lowest_number' if bake_time is none else none,
         'has_last': is_last is not none or (total is not none and start != 'auto'),
         'is_last': is_last,
         'total': none if total is none else total | string,
@@ -38,8 +49,24 @@
         'prefix': prefix,
         'loaded_at': loaded_at,
         'lookback': lookback,
-        'given': {'start': start, 'is_last': is_last, 'total': total, 'as_of': as_of},
+        'given': {'start': start, 'is_last': is_last, 'total': total, 'as_of': as_of, 'bake_time': bake_time | string | trim},
     }) -%}
+{%- endmacro %}
+
+{% macro refuse_sort_key(macro_name) -%}
+    {%- do exceptions.raise_compiler_error(
+        macro_name ~ ' needs consecutive numbers, but a sort_key has no gaps. Fix: remove this model, or order the rows by number.'
+    ) -%}
+{%- endmacro %}
+
+{% macro _check_sort_key(sort_key, bake_time, of_numbers) -%}
+    {%- do resequencer.check_argument(sort_key is string and sort_key | trim, 'sort_key', sort_key, 'one column or SQL expression') -%}
+    {%- for name, value in of_numbers.items() -%}
+        {%- do resequencer.check_argument(value is none, name, value, 'left out with sort_key, because it is for consecutive numbers') -%}
+    {%- endfor -%}
+    {%- do resequencer.check_argument(
+        resequencer._bake_time_us(bake_time), 'bake_time', bake_time, "a duration above zero with sort_key, such as '5m'"
+    ) -%}
 {%- endmacro %}
 
 {% macro check_prefix(prefix) -%}

@@ -1,9 +1,10 @@
 {% macro sequence_status(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none, sort_key=none, message_id=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
-        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag, end=end
+        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag,
+        end=end, sort_key=sort_key, message_id=message_id
     ) -%}
     {%- do resequencer.refuse_incremental_model('sequence_status') -%}
     {%- set rule = resequencer.with_input_types(rule, relation, resequencer.known_columns(relation)) -%}
@@ -16,15 +17,38 @@
     select * from (
     with {{ verdicts.steps }}
 
+    {% if not known.sorted -%}
     {{ resequencer.rows_with_gaps(known) }}
+
+    {% endif -%}
+    _streaks as (
+
+        -- The rows that arrived after a sequence's newest released or held row, and were bypassed. A restart makes many of them.
+        select
+            *,
+            verdict = 'bypass' and (
+                arrived_us <= max(if(verdict = 'released' or held_until_us is not null, arrived_us, null)) over whole
+            ) is not true as is_in_streak
+        from {{ '_verdict_rows' if known.sorted else '_rows_with_gaps' }}
+        window whole as (partition by sequence_hash, sequence_key)
+
+    ),
 
     _sequences as (
 
         -- One row per sequence.
         select
             sequence_key,
+            {%- if known.sorted %}
+            max_by(sort_key, release_position) as highest_released,
+            {%- else %}
             max(first_number) as first_number,
             max(highest_released) as highest_released,
+            coalesce(sum(gap_below.range_end - gap_below.range_start + 1), 0)
+                {%- if has_last %}
+                + coalesce(sum(gap_to_last.range_end - gap_to_last.range_start + 1), 0)
+                {%- endif %} as missing_count,
+            {%- endif %}
             coalesce(max(release_position), 0) as released_count,
             count_if(verdict = 'pending') as pending_count,
             count_if(verdict = 'bypass') as bypass_count,
@@ -41,12 +65,13 @@
             {%- if has_last %}
             max(last_number) as last_number,
             min(if(verdict = 'released' and number >= last_number, ready_us, null)) as reached_us,
-            coalesce(sum(gap_to_last.range_end - gap_to_last.range_start + 1), 0)
-            + coalesce(sum(gap_below.range_end - gap_below.range_start + 1), 0) as missing_count
-            {%- else %}
-            coalesce(sum(gap_below.range_end - gap_below.range_start + 1), 0) as missing_count
             {%- endif %}
-        from _rows_with_gaps
+            max(if(verdict in ('released', 'bypass') or held_until_us is not null, arrived_us, null)) as last_arrived_us,
+            count_if(is_in_streak) as bypassed_in_a_row,
+            min(if(is_in_streak, arrived_us, null)) as bypassed_since_us,
+            min(if(held_until_us is null, null, arrived_us)) as held_since_us,
+            max(held_until_us) as held_until_us
+        from _streaks
         group by sequence_hash, sequence_key
 
     ),
@@ -57,12 +82,13 @@
             {%- if sequence %}
             sequence_key.*,
             {%- endif %}
-            if(highest_released is null, first_number, try_add(highest_released, 1)) as {{ prefix }}next_expected,
+            {{ 'bigint(null)' if known.sorted else 'if(highest_released is null, first_number, try_add(highest_released, 1))' }}
+                as {{ prefix }}next_expected,
             released_count as {{ prefix }}released_count,
             pending_count as {{ prefix }}pending_count,
             bypass_count as {{ prefix }}bypass_count,
             failure_count as {{ prefix }}failure_count,
-            cast(missing_count as decimal(20, 0)) as {{ prefix }}missing_count,
+            cast({{ 'null' if known.sorted else 'missing_count' }} as decimal(20, 0)) as {{ prefix }}missing_count,
             {%- if has_last %}
             last_number as {{ prefix }}last_number,
             first_number is not null and last_number is not null and missing_count = 0
@@ -75,12 +101,26 @@
             false as {{ prefix }}is_complete,
             {%- endif %}
             {%- if not (has_last and has_times) %}
-            timestamp(null) as {{ prefix }}closed_at
+            timestamp(null) as {{ prefix }}closed_at,
             {%- elif known.announced %}
             -- A sequence closes when its last number is both known and reached.
-            timestamp_micros(if(reached_us is null, null, greatest(reached_us, announced_us))) as {{ prefix }}closed_at
+            timestamp_micros(if(reached_us is null, null, greatest(reached_us, announced_us))) as {{ prefix }}closed_at,
             {%- else %}
-            timestamp_micros(reached_us) as {{ prefix }}closed_at
+            timestamp_micros(reached_us) as {{ prefix }}closed_at,
+            {%- endif %}
+            highest_released as {{ prefix }}highest_released,
+            {%- if has_times %}
+            timestamp_micros(last_arrived_us) as {{ prefix }}last_arrived_at,
+            bypassed_in_a_row as {{ prefix }}bypassed_in_a_row,
+            timestamp_micros(bypassed_since_us) as {{ prefix }}bypassed_since,
+            timestamp_micros(held_since_us) as {{ prefix }}held_since,
+            (held_until_us - held_since_us) div 1000 as {{ prefix }}held_ms
+            {%- else %}
+            timestamp(null) as {{ prefix }}last_arrived_at,
+            bigint(null) as {{ prefix }}bypassed_in_a_row,
+            timestamp(null) as {{ prefix }}bypassed_since,
+            timestamp(null) as {{ prefix }}held_since,
+            bigint(null) as {{ prefix }}held_ms
             {%- endif %}
         from _sequences
 

@@ -1,12 +1,12 @@
 {#- The steps from the input to `_valid_rows`. Each macro gives whole steps, and each step ends with a comma. -#}
 
-{% macro input_rows(relation, rule, input_row='struct(*)') -%}
+{% macro input_rows(relation, rule, input_row=none) -%}
     _input_rows as (
 
         -- One row per input row, with the values of the arguments.
         select
             {{ resequencer.given_values(rule) }}
-            {{ input_row }} as input_row
+            {{ input_row or rule.input_row }} as input_row
         from {{ relation }}
 
     ),
@@ -27,6 +27,7 @@
             {%- for name, sql in {
                 'given_time': rule.arrived_at, 'given_flag': rule.is_last, 'given_total': rule.total, 'given_end': rule.end,
                 'given_clock': rule.clock.given, 'tiebreak': rule.tiebreak and resequencer._one_value(rule.tiebreak),
+                'message_id': rule.message_id and resequencer.message_id_of(rule),
             }.items() if sql %}
             {{ sql }} as {{ name }},
             {%- endfor %}
@@ -41,7 +42,7 @@
         -- An invalid value becomes null. `_us` is microseconds since 1970.
         select
             *,
-            {{ resequencer.exact_bigint('given_number', types.get(rule.number)) | indent(4) }} as number,
+            {{ resequencer.number_of(rule, 'given_number') | indent(4) }} as number,
             {%- if rule.is_last %}
             {{ resequencer.exact_boolean('given_flag', types.get(rule.is_last)) }} as is_last,
             {%- endif %}
@@ -85,7 +86,7 @@
 {% macro optional_columns(rule) -%}
     {#- The columns of `_valid_rows` that only some calls have. -#}
     {%- set names = [] -%}
-    {%- for name in ['tiebreak', 'is_last', 'total'] if rule[name] -%}{%- do names.append(name) -%}{%- endfor -%}
+    {%- for name in ['tiebreak', 'message_id', 'is_last', 'total'] if rule[name] -%}{%- do names.append(name) -%}{%- endfor -%}
     {%- do return(names) -%}
 {%- endmacro %}
 
@@ -104,10 +105,21 @@
                 {%- endif %}
                 when lacks_sequence then 'missing_sequence_id'
                 when {{ resequencer.is_empty('given_number', types.get(rule.number)) }} then 'missing_key'
-                {%- if not resequencer.always_fits_bigint(types.get(rule.number)) %}
+                {%- if rule.is_sorted or not resequencer.always_fits_bigint(types.get(rule.number)) %}
                 when number is null then 'invalid_key'
                 {%- endif %}
             end
+{%- endmacro %}
+
+{% macro number_of(rule, sql) -%}
+    {#- The value `sql` of the argument number or sort_key, as a bigint. -#}
+    {%- do return((resequencer.sort_number if rule.is_sorted else resequencer.exact_bigint)(sql, rule.types.get(rule.number))) -%}
+{%- endmacro %}
+
+{% macro message_id_of(rule) -%}
+    {#- It is null if all of its columns are. -#}
+    {%- set id = resequencer._one_value(rule.message_id) -%}
+    {%- do return('if(isnull(' ~ rule.message_id | join(') and isnull(') ~ '), null, ' ~ id ~ ')' if id not in rule.message_id else id) -%}
 {%- endmacro %}
 
 {% macro sequence_key_of(sequence) -%}

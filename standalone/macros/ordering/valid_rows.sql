@@ -8,7 +8,7 @@
     {%- if not can_check(relation, expressions) -%}
         {%- do return(false) -%}
     {%- endif -%}
-    {%- set checked = dict(rule, clock={}, tiebreak=[], end=none) -%}
+    {%- set checked = dict(rule, clock={}, tiebreak=[], message_id=[], end=none) -%}
     {%- set faults -%}
         with {{ resequencer.input_rows(relation, checked, 'null') }}
         {{ resequencer.typed_rows(checked) }}
@@ -42,21 +42,26 @@
     {%- set whole_numbers, number = 'give whole numbers in the argument number, such as ', rule.number -%}
     {%- set and_start = ". If they do not begin at 1, also give start='auto' or the first number." -%}
     {%- set looks_like = "fault = 'invalid_key' and string(given_number) rlike " -%}
+    {%- set by_key = '' if rule.needs_numbers else 'give a time as sort_key instead of number, with a bake_time. To count periods, ' -%}
     {%- set fixes = {
         "fault = 'no_arrival_time'": rule.arrived_at
             and 'give a timestamp or ISO 8601 text in the argument arrived_at, such as timestamp_millis(' ~ rule.arrived_at ~ ').',
-        "fault = 'missing_key'": 'give a column that is not null or empty in the argument number.',
+        "fault = 'missing_key'":
+            'give a column that is not null or empty in the argument ' ~ ('sort_key.' if rule.is_sorted else 'number.'),
         "fault = 'missing_sequence_id'": rule.sequence and 'give columns that are not null or empty in the argument sequence.',
         "fault = 'undecodable'": (rule.is_last or rule.total)
             and 'give a boolean in the argument is_last, and a positive whole number in the argument total.',
     } -%}
     {%- do fixes.update({
-        looks_like ~ "'^[0-9]{4}-[0-9]{2}-[0-9]{2}$'": whole_numbers ~ 'unix_date(date(' ~ number ~ '))' ~ and_start,
+        looks_like ~ "'^[0-9]{4}-[0-9]{2}-[0-9]{2}$'": by_key ~ whole_numbers ~ 'unix_date(date(' ~ number ~ '))' ~ and_start,
         looks_like ~ "'^[0-9]{4}-[0-9]{2}-[0-9]{2}[T ]'":
-            whole_numbers ~ 'unix_seconds(timestamp(' ~ number ~ ')) div 3600 for hours' ~ and_start,
+            by_key ~ whole_numbers ~ 'unix_seconds(timestamp(' ~ number ~ ')) div 3600 for hours' ~ and_start,
         looks_like ~ "'^-?[0-9]*[.][0-9]+$'": whole_numbers ~ 'round(' ~ number ~ ' * 10) for steps of 0.1' ~ and_start,
         "fault = 'invalid_key'": whole_numbers ~ 'regexp_extract(' ~ number ~ ", '[0-9]+$', 0)" ~ and_start,
-    }) if not resequencer.always_fits_bigint(rule.types.get(number)) -%}
+    }) if not rule.is_sorted and not resequencer.always_fits_bigint(rule.types.get(number)) -%}
+    {%- do fixes.update({
+        "fault = 'invalid_key'": 'give a timestamp, a date, ISO 8601 text or a whole number in the argument sort_key.',
+    }) if rule.is_sorted -%}
     'No row of the input is valid. Fix: ' || case
                 {%- for condition, fix in fixes.items() if fix %}
                 {#- An apostrophe would need a backslash, which dbt-glue removes. #}

@@ -45,7 +45,8 @@ def test_the_macro_agrees_with_the_ledger(seen, tmp_path, rule):
 @needs_outside_data
 @pytest.mark.long(part="standalone")
 @pytest.mark.usefixtures("compiled_queries")
-def test_real_uplinks_in_five_loads_get_the_ledger_s_verdicts(project, tmp_path):
+@pytest.mark.parametrize("is_sorted", [False, True])
+def test_real_uplinks_in_five_loads_get_the_ledger_s_verdicts(project, tmp_path, is_sorted):
     with gzip.open(UPLINKS, "rt") as lines:
         rows = sorted(
             (one["_timestamp"], f"{one['dev_eui']}/{one['devaddr']}", one["fcnt"])
@@ -54,8 +55,11 @@ def test_real_uplinks_in_five_loads_get_the_ledger_s_verdicts(project, tmp_path)
     (tmp_path / "user").mkdir()
     user = UserProject(SparkSession.active(), tmp_path / "user")
     project.variables |= {
-        "rulesets": [{"name": "uplinks", "bake_time": "60s"}],
-        "columns": {"arrived_at": "timestamp_millis(ms)"},
+        "rulesets": [
+            {"name": "uplinks", "bake_time": "60s", "key_type": "long" if is_sorted else "sequence"}
+        ],
+        "columns": {"arrived_at": "timestamp_millis(ms)"}
+        | ({"message_id": "string(sequence_number)"} if is_sorted else {}),
     }
     for load in range(5):
         part = rows[len(rows) * load // 5 : len(rows) * (load + 1) // 5]
@@ -73,16 +77,17 @@ def test_real_uplinks_in_five_loads_get_the_ledger_s_verdicts(project, tmp_path)
             "as_of": clock,
             "loaded_at": "load",
         }
-        user.models(
-            ordered=final_config() + call("resequence", table, sequence="id", number="n", **arguments)
-        )
+        arguments |= {"sort_key": "n", "message_id": "n"} if is_sorted else {"number": "n"}
+        user.models(ordered=final_config() + call("resequence", table, sequence="id", **arguments))
         user.dbt("run")
+    # The ledger calls an old copy of a sorted key late.
+    reason = "null" if is_sorted else "reason"
     of_ledger = project.query(
-        "select sequence_id, sequence_number, disposition, reason, unix_micros(settled_at), release_position"
+        f"select sequence_id, sequence_number, disposition, {reason}, unix_micros(settled_at), release_position"
         " from {s}.resequencer__ledger where disposition in ('released', 'bypass')"
     )
     own = user.rows(
-        "select id, n, verdict, reason, unix_micros(settled_at), release_position from {s}.ordered"
+        f"select id, n, verdict, {reason}, unix_micros(settled_at), release_position from {{s}}.ordered"
     )
     assert len(own) == len(rows)
     assert Counter(map(tuple, own)) == Counter(map(tuple, of_ledger))

@@ -5,4 +5,4 @@ select
     missing_count,
     is_complete,
     closed_at
-from ({{ resequencer.status_of_verdicts(ref('ordered_scans'), sequence='parcel') }})
+from {{ ref('parcel_status') }}

@@ -15,6 +15,12 @@ models:
           arguments: {closures: ref('complete_parcels'), sequence_columns: [parcel], number_column: scan, released_at_column: settled_at}
           config: {where: "verdict = 'released'"}
 
+  - name: parcel_status
+    description: The counts and the state of each parcel.
+    data_tests:
+      - resequencer.no_stuck_sequence:
+          name: no_parcel_is_stuck
+
   - name: next_expected_scans
     description: The scan that each parcel waits for.
     config: {meta: {print_by: parcel}}

@@ -1,0 +1,2 @@
+{{ config(materialized='view') }}
+{{ resequencer.status_of_verdicts(ref('ordered_scans'), sequence='parcel') }}

@@ -1,0 +1,157 @@
+"""resequence with sort_key, compared with the oracle, and the manual's page on it."""
+
+import random
+import time
+from collections import Counter, defaultdict
+
+import pytest
+from tests.oracle.contract import Arrival, Ruleset, Run
+from tests.oracle.simulator import newest_clocks, simulate, with_remembered_ids
+from tests.support.final_runs import SECOND, VERDICTS, assert_equal
+from tests.support.manual import blocks, first_table, read
+from tests.support.user_project import call, final_config, merged_by
+
+PAGE = read("docs/sort-key.md")
+COLUMNS = "place int, id string, key bigint, second int, message string, load_id int"
+ARGUMENTS = {
+    "sequence": "id",
+    "arrived_at": "timestamp_seconds(second)",
+    "tiebreak": "place",
+    "as_of": "newest",
+}
+BAKE_SECONDS = [4, 4, 1, 6]
+
+
+def draw_runs(seed):
+    """The rows that land before each run. They have equal keys and times, copies, and loads that commit late."""
+    draw, runs = random.Random(seed), [[] for _ in BAKE_SECONDS]
+    for sequence in range(150):
+        begin, spread = draw.randrange(16), draw.choice([1, 4, 12])
+        for _ in range(draw.randint(1, 12)):
+            key = draw.randrange(-1, 6)
+            second = begin + key + 1 + draw.randrange(spread)
+            run = min(second // 8 + (second // 2 % 4 == 1), len(runs) - 1)
+            place = sum(map(len, runs))
+            runs[run].append(
+                (place, f"s{sequence}", 7 * key, second, draw.choice(["a", "a", "b", None]), second // 2)
+            )
+    return runs
+
+
+def by_the_oracle(runs, bake_seconds, has_ids=True):
+    """The verdicts after each run."""
+    clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in runs], time.time() * SECOND)
+    changes = [None if now == before else now * SECOND for before, now in zip([bake_seconds[0], *bake_seconds], bake_seconds, strict=False)]  # fmt: skip
+    ruleset, tables = Ruleset(key_type="long", bake_time_us=bake_seconds[0] * SECOND), defaultdict(list)
+    for id_ in {row[1] for rows in runs for row in rows}:
+        landed = [[row for row in rows if row[1] == id_] for rows in runs]
+        arrivals = [
+            tuple(Arrival((has_ids and row[4]) or str(row[0]), row[2], row[3] * SECOND) for row in rows)
+            for rows in landed
+        ]
+        result = simulate(ruleset, [Run(*step) for step in zip(clocks, arrivals, changes, strict=True)])
+        places = [row[0] for rows in landed for row in rows]
+        for run, snapshot in enumerate(with_remembered_ids(result, sum(arrivals, ())).snapshots):
+            tables[run] += [
+                (place, one.outcome, one.reason, one.event_time_us, one.release_position)
+                for place, one in zip(places, snapshot.verdicts, strict=False)
+            ]
+    return tables
+
+
+def test_sorted_keys_agree_with_the_oracle_and_mutants_do_not(user):
+    rows = sorted(row for rows in draw_runs("whole") for row in rows)
+    table, arguments = user.append("events", COLUMNS, rows), ARGUMENTS | {"bake_time": "4s"}
+    with_ids, without_ids = (by_the_oracle([rows], [4], has_ids)[0] for has_ids in (True, False))
+    assert Counter(row[2] for row in with_ids).keys() >= {None, "late", "duplicate"}
+    queries = user.compiled(
+        call("resequence", table, **arguments, sort_key="key", message_id="message"),
+        call("resequence", "'own'", **arguments, sort_key="timestamp_millis(key)", message_id=["message", "upper(message)"]),
+        call("resequence", "'own'", **arguments, sort_key="string(date_from_unix_date(key))"),
+        call("resequence", "'own'", **arguments, sort_key="string(key)"),
+    )  # fmt: skip
+
+    def verdicts(query):
+        return user.rows(f"with own as (table {{s}}.events) select {VERDICTS} from ({query})")
+
+    for query, wanted in zip(queries, [with_ids, with_ids, without_ids, without_ids], strict=True):
+        assert_equal(verdicts(query), wanted, query)
+    for old, new in {
+        "greatest(baking_since_us +": "greatest(least(overtaken_us, arrived_us) +",
+        "over higher as overtaken_us": "over equal_or_higher as overtaken_us",
+        "and lag(message_id) over copies = message_id": "",
+    }.items():
+        assert old in queries[0]
+        assert Counter(map(tuple, verdicts(queries[0].replace(old, new)))) != Counter(with_ids), old
+
+
+def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user):
+    runs, settled = draw_runs("final"), set()
+    wanted = by_the_oracle(runs, BAKE_SECONDS)
+    for run, bake_seconds in enumerate(BAKE_SECONDS):
+        kept = [row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in runs[run] or row[-1] > 11]  # fmt: skip
+        table = user.replace("readings", COLUMNS, kept)
+        arguments = ARGUMENTS | {"sort_key": "key", "message_id": "message", "bake_time": f"{bake_seconds}s"}
+        user.models(ordered=final_config() + call("resequence", table, **arguments, loaded_at="load_id", lookback="all"))  # fmt: skip
+        user.dbt("run")
+        assert_equal(user.rows(f"select {VERDICTS} from {{s}}.ordered"), wanted[run], run)
+        now_settled = set(user.rows("select * from {s}.ordered where verdict <> 'pending'"))
+        assert now_settled >= settled
+        settled = now_settled
+
+    preview = ("run-operation", "resequencer.preview_verdicts", "--args", "model: ordered")
+    user.dbt(*preview)
+    assert user.log[0].startswith("### 0 of")
+
+    (status,) = user.compiled(call("status_of_verdicts", "ref('ordered')", sequence="id"))
+    status = f"select id, highest_released, released_count, pending_count from ({status}) order by id"
+    before = user.rows(status)
+    assert before == user.rows(
+        "select id, max(if(verdict = 'released', key, null)), count(release_position), count_if(verdict = 'pending')"
+        " from {s}.ordered group by id order by id"
+    )
+    statement = blocks(PAGE, "sql")[1].replace("ordered_readings", "{s}.ordered").replace("sensor", "id")
+    user.rows(statement.replace("from readings", "from {s}.readings"))
+    assert len(user.rows("select * from {s}.ordered where verdict <> 'pending'")) < len(settled)
+    assert user.rows(status) == before
+
+
+def test_the_manual_s_readings_are_ordered_by_time(user):
+    header, *rows = first_table(PAGE)
+    values = ", ".join(f"('{id_}', timestamp '2026-01-31 {one}:00', timestamp '2026-01-31 {other}:00')" for id_, one, other, *_ in rows)  # fmt: skip
+    model = blocks(PAGE, "sql")[0]
+    whole = model[model.index("{{ resequencer") :].replace(", loaded_at='load_id', lookback='all'", "")
+    user.models(
+        readings=f"select 's' as sensor, 1 as load_id, * from values {values} as given (reading_id, measured_at, received_at)",
+        ordered=model,
+        merged=merged_by("_row_key") + whole,
+        status=whole.replace(".resequence(", ".sequence_status("),
+        gaps=call("gaps_of_verdicts", "ref('ordered')", sequence="sensor"),
+        by_number=model.replace("sort_key='measured_at', message_id='reading_id'", "number='measured_at'"),
+    )
+    errors = user.errors("run")
+    assert "gaps_of_verdicts needs consecutive numbers" in errors.pop("gaps")
+    assert "Fix: give a time as sort_key instead of number" in errors.pop("by_number")
+    assert errors == {}
+
+    shown = ", ".join(f"nvl(date_format({name}, 'HH:mm'), '')" if name.endswith("_at") else f"nvl(string({name}), '')" for name in header)  # fmt: skip
+    for name in ("ordered", "merged"):
+        assert list(map(list, user.rows(f"select {shown} from {{s}}.{name} order by received_at"))) == rows
+    assert user.rows("select date_format(highest_released, 'HH:mm'), released_count, next_expected from {s}.status") == [("12:02", 2, None)]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("macro", "more", "said"),
+    [
+        ("resequence", {}, "bake_time is missing, but it must be a duration above zero with sort_key"),
+        (
+            "resequence",
+            {"bake_time": "1s", "is_last": "x"},
+            "is_last is 'x', but it must be left out with sort_key",
+        ),
+        ("missing_numbers", {"bake_time": "1s"}, "missing_numbers needs consecutive numbers"),
+    ],
+)
+def test_what_needs_consecutive_numbers_is_refused(user, macro, more, said):
+    user.models(wrong=call(macro, "'events'", **ARGUMENTS, sort_key="key", **more))
+    assert said in user.refusal("parse")
