@@ -10,7 +10,7 @@ macro-paths: [macros, standalone/macros]
 seed-paths: [seeds]
 test-paths: [tests]
 clean-targets: [target, dbt_packages]
-docs-paths: [models]
+docs-paths: [models, standalone/macros]
 
 flags:
   send_anonymous_usage_stats: false

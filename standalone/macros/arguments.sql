@@ -10,6 +10,16 @@
     {%- do resequencer.check_argument(is_valid, name, value, 'a column or a SQL expression, in quotes') -%}
 {%- endmacro %}
 
+{% macro is_one_expression(sql) -%}
+    {#- Whether the SQL has no comma outside its parentheses and quotes. -#}
+    {%- set plain = modules.re.sub("'(?:[^'\\\\]|\\\\.)*'" ~ '|"[^"]*"|`[^`]*`|--.*', '', sql) -%}
+    {%- for part in plain.split(',')[:-1] -%}
+        {%- set before = plain.split(',')[:loop.index] | join -%}
+        {%- if before.count('(') == before.count(')') -%}{%- do return(false) -%}{%- endif -%}
+    {%- endfor -%}
+    {%- do return(true) -%}
+{%- endmacro %}
+
 {% macro check_relation_argument(relation) -%}
     {%- set is_valid = relation and (relation is string or relation.identifier is defined) -%}
     {%- do resequencer.check_argument(is_valid, 'relation', relation, 'a ref(), a source() or the name of a table or CTE') -%}

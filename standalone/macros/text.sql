@@ -61,3 +61,9 @@
     {%- set given = values | select | list -%}
     {%- do return('coalesce(' ~ given | join(', ') ~ ')' if given | length > 1 else (given + ['bigint(null)']) | first) -%}
 {%- endmacro %}
+
+{% macro shown_time(us) -%}
+    {#- Microseconds since 1970 for a message. -#}
+    {%- if us is none -%}{%- do return('an unknown time') -%}{%- endif -%}
+    {%- do return((modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=us)) ~ ' UTC') -%}
+{%- endmacro %}

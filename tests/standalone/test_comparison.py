@@ -23,7 +23,7 @@ def test_the_preview_prints_the_report_of_the_manual(user):
     user.rows("drop table {s}.events")
     user.dbt(*preview("10m", ", fail_on_difference: true"))
     assert user.log[0].startswith("### 0 of 3 verdicts differ")
-    assert "2 of 3 verdicts differ" in user.refusal(*preview("30m", ", fail_on_difference: true"))
+    assert "1 of 3 verdicts differ" in user.refusal(*preview("30m", ", fail_on_difference: true"))
     assert user.log[0].replace(user.schema, "shop") + "\n````" in read("docs/comparing-verdicts.md")
 
     user.rows("delete from {s}.ordered_events where version = 1")

@@ -8,7 +8,14 @@ from unittest.mock import patch
 import pytest
 from dbt.adapters.spark import SparkAdapter
 from tests.oracle.simulator import newest_clocks
-from tests.support.final_runs import SECOND, VERDICTS, assert_equal, tables_after_runs
+from tests.support.final_runs import (
+    SECOND,
+    VERDICTS,
+    assert_equal,
+    effective_arrivals,
+    tables_after_runs,
+    trade_off_of,
+)
 from tests.support.manual import blocks, read
 from tests.support.plain_sequences import ARGUMENTS, COLUMNS, RULES, draw_events
 from tests.support.user_project import FILE_FORMAT, call, final_config, merged_by
@@ -81,6 +88,17 @@ def test_incremental_loads_in_any_order_agree_with_the_oracle(user, models):
         for name in models:
             found = user.rows(f"select {VERDICTS} from {{s}}.{name}")
             assert_equal(found, wanted[name][run]["resequence"], (name, run))
+
+    landed, bake_times = runs["dlt"], ["1s", "3s", "8s"]
+    clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in landed], time.time() * SECOND)
+    (query,) = user.compiled(call("bake_time_trade_off", "ref('dlt')", sequence="id", bake_times=bake_times))
+    assert user.rows(f"select late_count, late_rate, mean_wait_ms from ({query}) order by bake_time_ms") == [
+        trade_off_of(
+            tables_after_runs(RULES["both"] | {"bake_time": one}, landed, clocks)[-1]["resequence"],
+            effective_arrivals(landed, clocks),
+        )
+        for one in bake_times
+    ]
 
 
 def test_incremental_models_of_release_0_7_continue_and_warn_of_their_loaders(user):

@@ -49,7 +49,10 @@ def merge(user, model, query):
 def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     names = ["ordered_events", "consumer", "status", "gaps", "bypassed"]
     user.models(**dict(zip(names, blocks(PAGE, "sql"), strict=False)))
-    (user.root / "models/tests.yml").write_text(blocks(PAGE, "yaml")[0])
+    contract, unit_test = map(yaml.safe_load, blocks(read("docs/model-properties.md"), "yaml"))
+    properties = yaml.safe_load(blocks(PAGE, "yaml")[0]) | unit_test
+    properties["models"][0] |= contract["models"][0]
+    (user.root / "models/tests.yml").write_text(yaml.safe_dump(properties))
     table = user.append("raw", COLUMNS, [(7, 1, "a", 1), (7, 3, "b", 1)]).strip("'")
     user.models(order_events=f"select *, now() as received_at from {table}")
     user.dbt("run", "--select", "+consumer")
@@ -58,7 +61,7 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     user.models(
         order_events=f"select order_id, version, upper(status) as status, load_id, now() as received_at from {table}"
     )
-    assert [one.status for one in user.dbt("build")].count("pass") == 4
+    assert [one.status for one in user.dbt("build")].count("pass") == 5
     assert user.log == []
     header, *wanted = first_table(PAGE)
     shown = ", ".join(f"nvl(string({name}), '')" for name in header)

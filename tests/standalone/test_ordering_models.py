@@ -26,7 +26,7 @@ unit_tests:
 
 def test_the_manual_s_models_and_tests_build(user):
     page = read("docs/resequence.md")
-    model, choice = blocks(page, "sql")[0], blocks(page.split("## Choose a bake time")[1], "sql")[0]
+    model = blocks(page, "sql")[0]
     one_sequence = {"number": "version", "arrived_at": "received_at", "prefix": "again_"}
     user.models(
         order_events=EVENTS,
@@ -37,7 +37,6 @@ def test_the_manual_s_models_and_tests_build(user):
         once="{{ config(materialized='ephemeral') }}" + model,
         twice="with own as (select *, 1 as `odd name` from {{ ref('once') }}) "
         + call("resequence", "'own'", **one_sequence),
-        choice=choice,
     )
     (user.root / "models/tests.yml").write_text(blocks(page, "yaml")[0] + UNIT_TEST)
     assert Counter(one.status for one in user.dbt("build"))["pass"] == 6
@@ -89,6 +88,7 @@ def test_a_wrong_argument_is_an_error_of_one_sentence(user):
         ("max_lag", "2h", "as_of is '1970-01-01T00:00:20Z', but it must be 'newest' with max_lag."),
         ("sort_key", "second", "number is 'n', but it must be left out with sort_key"),
         ("message_id", "place", "message_id is 'place', but it must be left out, because it needs sort_key."),
+        ("number", "least(n, 1), n", "number is 'least(n, 1), n', but it must be one column"),
         ("prefix", "a b", "prefix is 'a b', but"),
     ):
         user.models(wrong=call("resequence", "'events'", **ARGUMENTS | {name: value}))

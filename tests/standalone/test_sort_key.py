@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 import pytest
 from tests.oracle.contract import Arrival, Ruleset, Run
 from tests.oracle.simulator import newest_clocks, simulate, with_remembered_ids
-from tests.support.final_runs import SECOND, VERDICTS, assert_equal
+from tests.support.final_runs import SECOND, VERDICTS, assert_equal, effective_arrivals, trade_off_of
 from tests.support.manual import blocks, first_table, read
 from tests.support.user_project import call, final_config, merged_by
 
@@ -103,7 +103,19 @@ def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user):
     user.dbt(*preview)
     assert user.log[0].startswith("### 0 of")
 
-    (status,) = user.compiled(call("status_of_verdicts", "ref('ordered')", sequence="id"))
+    status, trade_off = user.compiled(
+        call("status_of_verdicts", "ref('ordered')", sequence="id"),
+        call("bake_time_trade_off", "ref('ordered')", sequence="id", bake_times=["1s", "3s", "8s"]),
+    )
+    clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in runs], time.time() * SECOND)
+    assert user.rows(
+        f"select late_count, late_rate, mean_wait_ms from ({trade_off}) order by bake_time_ms"
+    ) == [
+        trade_off_of(
+            by_the_oracle(runs, [seconds] * len(runs))[len(runs) - 1], effective_arrivals(runs, clocks)
+        )
+        for seconds in (1, 3, 8)
+    ]
     status = f"select id, highest_released, released_count, pending_count from ({status}) order by id"
     before = user.rows(status)
     assert before == user.rows(

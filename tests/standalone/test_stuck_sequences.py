@@ -36,7 +36,7 @@ def test_an_incremental_model_warns_of_restarts_and_not_of_a_load_that_comes_aga
     )
     (user.root / "models/tests.yml").write_text(TESTS)
     user.dbt("run", "--select", "ordered")
-    again = [(*row[:-1], 4) for row in rows if row[0] == "resent"]
+    again = [(*row[:-1], 4) for row in rows if row[0] == "resent"] + [("resent", 30, 450, 2)]
     user.append("events", COLUMNS, [row for row in rows if row[-1] > 1] + again)
 
     tests = [one for one in user.dbt("build") if one.node.resource_type == "test"]

@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 
+import pytest
 from tests.oracle.contract import Arrival, Ruleset, Run
 from tests.oracle.simulator import simulate
 from tests.support.plain_sequences import tables_of
@@ -31,6 +32,23 @@ def tables_after_runs(rule, runs, clocks_us, bake_times=None):
                 for macro, of_sequence in tables_of(id_, rows, snapshot, ruleset.start).items():
                     tables[run][macro] += of_sequence
     return tables
+
+
+def trade_off_of(verdicts, arrivals_us):
+    """The late count, the late rate and the mean wait in milliseconds. Arrivals are effective ones, by place."""
+    waits = [
+        (us - arrivals_us[place]) / 1000 for place, verdict, _, us, _ in verdicts if verdict == "released"
+    ]
+    late = sum(row[2] == "late" for row in verdicts)
+    return pytest.approx((late, late / (late + len(waits)), sum(waits) / len(waits)))
+
+
+def effective_arrivals(runs, clocks_us):
+    arrivals = {}
+    for rows, previous_us in zip(runs, [0, *clocks_us], strict=False):
+        for row in rows:
+            arrivals.setdefault(row[0], max(row[3] * SECOND, previous_us))
+    return arrivals
 
 
 def assert_equal(found, wanted, what):

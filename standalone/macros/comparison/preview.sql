@@ -13,7 +13,7 @@
     {%- do resequencer.check_argument(
         names.last_run in types, 'old', table | string, 'a model of resequence with loaded_at and the same prefix'
     ) -%}
-    {%- set row_key = names.row_key if names.row_key in types else '_row_key' -%}
+    {%- set row_key = resequencer.stored_row_key(table, names) -%}
     {%- set rule = resequencer.with_input_types(resequencer.ordering_rule(table, as_of=none, **given), table, types) -%}
     {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
     {%- set stored = resequencer.newest_verdict_run(table, names) -%}

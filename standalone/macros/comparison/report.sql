@@ -1,6 +1,6 @@
 {% macro print_verdict_changes(old, new=none, key=none, prefix='', fail_on_difference=false) -%}
     {%- do resequencer._check_table_name('old', old) -%}
-    {%- set new = new or resequencer._model_with('alias', old.split('.')[-1].strip('`'), 'new', none).relation_name -%}
+    {%- set new = new or resequencer.model_with('alias', old.split('.')[-1].strip('`'), 'new', none).relation_name -%}
     {%- do resequencer._check_table_name('new', new) -%}
     {%- do resequencer.check_argument(
         (new | lower).replace('`', '') != (old | lower).replace('`', ''), 'new', new, 'another table than old. Check the target'
@@ -22,12 +22,8 @@
 {%- endmacro %}
 
 {% macro preview_verdicts(model, old=none, fail_on_difference=false) -%}
-    {%- set node = resequencer._model_with('name', model, 'model', model) -%}
-    {%- set given = node.config.meta.get('resequencer_arguments') -%}
-    {%- do resequencer.check_argument(
-        given, 'model', model, 'a model of resequence with loaded_at. For others, use resequencer.print_verdict_changes'
-    ) -%}
-    {%- set old = old or node.relation_name -%}
+    {%- set named = resequencer.named_model(model) -%}
+    {%- set old, given = old or named.table, named.arguments -%}
     {%- do resequencer._check_table_name('old', old) -%}
 
     {%- set preview = resequencer.pairs_of_preview(old, given) -%}
@@ -41,12 +37,6 @@
 {% macro _check_table_name(name, value) -%}
     {%- set is_name = value is string and modules.re.fullmatch('[\\w`.-]+', value) -%}
     {%- do resequencer.check_argument(is_name, name, value, 'the name of a table with its schema') -%}
-{%- endmacro %}
-
-{% macro _model_with(field, value, argument, given) -%}
-    {%- set found = graph.nodes.values() | selectattr('resource_type', 'eq', 'model') | selectattr(field, 'eq', value) | list -%}
-    {%- do resequencer.check_argument(found | length == 1, argument, given, 'the name of one model or its table') -%}
-    {%- do return(found[0]) -%}
 {%- endmacro %}
 
 {% macro _notes_on_ledgers(old, new, fail_on_difference) -%}
@@ -99,11 +89,20 @@
     {%- set kinds = [] -%}
     {%- for row in run_query(query).rows -%}{%- do kinds.append(fromjson(row[0])) -%}{%- endfor -%}
     {%- set total, changed = kinds | sum('message_count'), kinds | sum('changed_count') -%}
-    {%- set headline = '{:,} of {:,} verdicts differ'.format(changed, total) -%}
+    {%- set other, same = [], [] -%}
+    {%- for kind in kinds if kind.changed_count -%}
+        {%- set is_same = [kind.get('old_verdict'), kind.get('old_reason')] == [kind.get('new_verdict'), kind.get('new_reason')] -%}
+        {%- do (same if is_same else other).append(kind) -%}
+    {%- endfor -%}
+    {%- set headline = '{:,} of {:,} verdicts differ'.format(other | sum('changed_count'), total) ~ (
+        '. Of the others, the time differs for {:,}, and the position for {:,}'.format(
+            same | sum('changed_time_count'), same | sum('changed_position_count')
+        ) if same else ''
+    ) -%}
 
     {%- set lines = ['### ' ~ headline] -%}
     {%- for note in notes -%}{%- do lines.extend(['', note]) -%}{%- endfor -%}
-    {%- do lines.extend(resequencer._table_and_examples(kinds | selectattr('changed_count') | list)) if changed -%}
+    {%- do lines.extend(resequencer._table_and_examples(other + same)) if changed -%}
     {%- do print(lines | join('\n')) -%}
     {%- do exceptions.raise_compiler_error(headline ~ ', and fail_on_difference is true.') if changed and fail_on_difference -%}
 {%- endmacro %}

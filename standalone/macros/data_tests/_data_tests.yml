@@ -80,3 +80,10 @@ macros:
       - {name: max_wait, type: string, description: How long a row may be held. The default is 1h.}
       - {name: recent, type: string, description: "Bypassed rows count for this long, measured from the newest arrival. The default is 1d."}
       - {name: prefix, type: string, description: The status's argument of this name.}
+  - name: test_max_late_rate
+    description: "Data test of a model of resequence: the recent share of late rows is at most a given rate."
+    arguments:
+      - {name: model, type: relation, description: The model of resequence.}
+      - {name: rate, type: any, description: "The highest accepted share of late rows among late and released ones, such as 0.01."}
+      - {name: recent, type: string, description: "How far back rows count, from the newest settled one. The default is 1d."}
+      - {name: prefix, type: string, description: The model's argument of this name.}

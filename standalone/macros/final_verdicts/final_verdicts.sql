@@ -13,7 +13,7 @@
     with {{ resequencer.read_rows(relation, rule, previous_run) }}
 
     {% if previous_run.is_guarded -%}
-    {{ resequencer.guarded_rows(rule) }}
+    {{ resequencer.rows_unless_all_fail(rule) }}
 
     {% endif -%}
     {% if previous_run.exists -%}
@@ -64,9 +64,8 @@
     {%- else -%}
         The bake time is {{ rule.given.bake_time }}, or {{ rule.bake_us }} microseconds.
     {%- endif -%}
-    {%- if 0 < (previous_run.clock_us or 0) < 253402300800000000 -%}
-        {%- set clock = modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=previous_run.clock_us) %}
-    -- The previous run's clock was {{ clock }} UTC, or {{ previous_run.clock_us }}.
+    {%- if 0 < (previous_run.clock_us or 0) < 253402300800000000 %}
+    -- The previous run's clock was {{ resequencer.shown_time(previous_run.clock_us) }}, or {{ previous_run.clock_us }}.
         {%- if previous_run.cursor.load is not none %} Its cursor, the newest load, was {{ previous_run.cursor.load }}.{% endif %}
     {%- endif -%}
 {%- endmacro %}

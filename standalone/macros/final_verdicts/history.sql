@@ -8,7 +8,7 @@
         -- A number is open if it has a pending row, or if one of its loads has more rows in the input than in the model.
         select sequence_key, min({{ valid_number }}) as valid_number
         from (select * from _valid_rows distribute by sequence_key)
-        group by sequence_key, number, load
+        group by sequence_key, number, load{{ ', message_id' if rule.message_id }}
         having count(stored.pending_key) > 0 or sum(if(stored is null, 1, -1)) > 0
 
     ),

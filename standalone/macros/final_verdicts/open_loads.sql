@@ -142,7 +142,7 @@
         A count alone would miss a row that has landed in place of a deleted one. The hash follows the union, which gives both sides
         the same types. It has 36 bits, so that its sum does not overflow. `more` has columns as {name: [SQL of the input, of the model]}.
     -#}
-    {%- set key = rule.sequence + [resequencer.number_of(rule, rule.number)] -%}
+    {%- set key = rule.sequence + [resequencer.number_of(rule, rule.number)] + rule.message_id -%}
         select
             {{ (['sign', 'load'] + more | list) | join(', ') }},
             {{ resequencer._range_of('load', cursor) }} as load_range,

@@ -38,7 +38,7 @@
         -- An edited input changes the values, so only the count decides how many rows are new. The unmatched ones are preferred.
         select *, sum(if(stored is null, 1, -1)) over same_load > 0 as is_new
         from _matched
-        window same_load as ({{ in_sequence }}, history is null, number, load
+        window same_load as ({{ in_sequence }}, history is null, number, load{{ ', message_id' if rule.message_id }}
             order by stored is null, is_unmatched, arrived_us, {{ 'tiebreak, ' if rule.tiebreak }}{{ rule.tie }} rows unbounded preceding)
 
     ),

@@ -44,7 +44,8 @@
     {#- Spark's own error has a query plan, and does not name the argument. The only name within an expression must be a column. -#}
     {%- set without_texts = modules.re.sub("\\w*\\s*'[^']*'|\\w+\\s*[(]", ' ', sql) -%}
     {%- set names = modules.re.findall('`[^`]+`|\\b[A-Za-z_]\\w*', without_texts) | unique | list -%}
-    {%- set hidden = 'true|false|null|user|session_user|current_\\w+|_(metadata|file|pos|partition|spec_id|deleted|row_id|last_upd\\w+)' -%}
+    {%- set hidden = 'true|false|null|user|session_user|current_\\w+|_(metadata|file|pos|partition|spec_id|deleted|row_id|last_upd\\w+)'
+        ~ '|div|and|or|not|in|i?r?like|year|quarter|month|week|day|dayofyear|hour|minute|(milli|micro)?second' -%}
     {%- if names | length != 1 or modules.re.search('["\\\\]|--|/[*]', sql) or modules.re.fullmatch(hidden, names[0] | lower) -%}
         {%- do return(none) -%}
     {%- endif -%}

@@ -8,6 +8,7 @@
           total      unannounced_total and is_before_start
           deleted    reaches: the highest number that has arrived together with this one. The rows in between may have been deleted
           sorted     sort_key: the key in its own type. Such rows have no gaps
+          due        due_us: when the timer of a held row ends
     -#}
     {%- set in_order = 'partition by sequence_hash, sequence_key order by number' -%}
     {%- set has_last = resequencer.knows_last_number(known) -%}
@@ -96,7 +97,7 @@
     {{ resequencer.valid_rows(rule, kept) }}
 
     {% if is_guarded -%}
-    {{ resequencer.guarded_rows(rule) }}
+    {{ resequencer.rows_unless_all_fail(rule) }}
 
     {% endif -%}
     {{ resequencer.judged_rows('_guarded_rows' if is_guarded else '_valid_rows', rule) }}
@@ -107,6 +108,9 @@
         select
             sequence_hash, sequence_key, number, verdict, is_first_copy, ready_us, arrived_us,
             if(reason in ('waiting_for_predecessor', 'baking'), clock_us, null) as held_until_us,
+            {%- if rule.bake_us is not none %}
+            if(reason in ('waiting_for_predecessor', 'baking'), arrived_us + {{ rule.bake_us }}, null) as due_us,
+            {%- endif %}
             {%- if rule.is_sorted %}
             given_number as sort_key,
             {%- endif %}
@@ -134,6 +138,7 @@
         'steps': steps,
         'known': {
             'start': rule.start, 'announced': rule.has_last, 'end': rule.end, 'total': total, 'deleted': false, 'sorted': rule.is_sorted,
+            'due': rule.bake_us is not none,
         },
     }) -%}
 {%- endmacro %}

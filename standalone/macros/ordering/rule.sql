@@ -26,6 +26,9 @@
     {%- set is_number = modules.re.fullmatch('-?[0-9]+', start | string) and -(2 ** 63) <= start | int < 2 ** 63 -%}
     {%- do resequencer.check_argument(is_number or start == 'auto', 'start', start, "a whole number of 64 bits or 'auto'") -%}
 
+    {%- for name, sql in {'number': number, 'sort_key': sort_key, 'is_last': is_last, 'total': total}.items() if sql is string -%}
+        {%- do resequencer.check_argument(resequencer.is_one_expression(sql), name, sql, 'one column or SQL expression') -%}
+    {%- endfor -%}
     {%- do resequencer.check_end(end) -%}
     {%- do resequencer.check_prefix(prefix) -%}
     {%- do resequencer.check_cursor_arguments(loaded_at, lookback, takes_all=true) -%}

@@ -68,8 +68,12 @@
             {%- endif %}
             max(if(verdict in ('released', 'bypass') or held_until_us is not null, arrived_us, null)) as last_arrived_us,
             count_if(is_in_streak) as bypassed_in_a_row,
+            count(distinct if(is_in_streak, arrived_us, null)) as bypassed_times,
             min(if(is_in_streak, arrived_us, null)) as bypassed_since_us,
             min(if(held_until_us is null, null, arrived_us)) as held_since_us,
+            {%- if known.due %}
+            min(due_us) as due_us,
+            {%- endif %}
             max(held_until_us) as held_until_us
         from _streaks
         group by sequence_hash, sequence_key
@@ -112,16 +116,19 @@
             {%- if has_times %}
             timestamp_micros(last_arrived_us) as {{ prefix }}last_arrived_at,
             bypassed_in_a_row as {{ prefix }}bypassed_in_a_row,
+            bypassed_times as {{ prefix }}bypassed_times,
             timestamp_micros(bypassed_since_us) as {{ prefix }}bypassed_since,
             timestamp_micros(held_since_us) as {{ prefix }}held_since,
-            (held_until_us - held_since_us) div 1000 as {{ prefix }}held_ms
+            (held_until_us - held_since_us) div 1000 as {{ prefix }}held_ms,
             {%- else %}
             timestamp(null) as {{ prefix }}last_arrived_at,
             bigint(null) as {{ prefix }}bypassed_in_a_row,
+            bigint(null) as {{ prefix }}bypassed_times,
             timestamp(null) as {{ prefix }}bypassed_since,
             timestamp(null) as {{ prefix }}held_since,
-            bigint(null) as {{ prefix }}held_ms
+            bigint(null) as {{ prefix }}held_ms,
             {%- endif %}
+            {{ 'timestamp_micros(due_us)' if known.due else 'timestamp(null)' }} as {{ prefix }}due_at
         from _sequences
 
     )

@@ -22,7 +22,7 @@
     {%- do return(true) -%}
 {%- endmacro %}
 
-{% macro guarded_rows(rule) -%}
+{% macro rows_unless_all_fail(rule) -%}
     {#- The same check as a step, for a CTE or for a view whose rows come later. `_valid_rows` must have kept given_number. -#}
     _guarded_rows as (
 

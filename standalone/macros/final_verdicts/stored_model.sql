@@ -1,0 +1,70 @@
+{#- How the macros and operations that read a model of resequence with loaded_at find it, and check their arguments. -#}
+
+{% macro stored_model(relation, sequence, prefix, sort_key=none, end=none) -%}
+    {#-
+        The model behind a relation, as a rule with_input_types. It has these further entries:
+          names     its verdict_names
+          sort_key  SQL for its sort key, or none
+          number    SQL for a row's number. It stops a query that takes a sort key for a number
+    -#}
+    {%- do resequencer.check_relation_argument(relation) -%}
+    {%- do resequencer.check_prefix(prefix) -%}
+    {%- do resequencer.check_sql_argument('sort_key', sort_key) -%}
+    {%- do resequencer.check_end(end) -%}
+    {%- set sequence, end = resequencer.list_argument('sequence', sequence), none if end is none else end | string -%}
+    {%- set names, columns = resequencer.verdict_names(prefix, is_sorted=true), resequencer.known_columns(relation) -%}
+    {%- do resequencer._check_stored_model(relation, columns, sequence, names, sort_key) -%}
+    {%- set sort_key = names.sort_key if names.sort_key in columns else sort_key -%}
+    {%- do resequencer.check_argument(not (sort_key and end), 'end', end, 'left out, because the model has a sort_key') -%}
+
+    {%- set checked_number -%}
+            if(contains({{ names.last_run }}, '"sort_key"'), raise_error(
+                'The model has a sort_key, and so no gaps. Fix: give its status and its trade-off that argument, too.'
+            ), {{ names.number }})
+    {%- endset -%}
+    {%- set rule = resequencer.with_input_types({'sequence': sequence, 'end': end, 'tiebreak': [], 'clock': {}}, relation, columns) -%}
+    {%- do return(dict(rule, names=names, sort_key=sort_key, number=names.number if columns or sort_key else checked_number)) -%}
+{%- endmacro %}
+
+{% macro named_model(name) -%}
+    {#- For an operation: the `table` of the model with this name, and the `arguments` of its call. -#}
+    {%- set node = resequencer.model_with('name', name, 'model', name) -%}
+    {%- set arguments = node.config.meta.get('resequencer_arguments') -%}
+    {%- do resequencer.check_argument(arguments, 'model', name, 'a model of resequence with loaded_at') -%}
+    {%- do return({'table': node.relation_name, 'arguments': arguments}) -%}
+{%- endmacro %}
+
+{% macro model_with(field, value, argument, given) -%}
+    {%- set found = graph.nodes.values() | selectattr('resource_type', 'eq', 'model') | selectattr(field, 'eq', value) | list -%}
+    {%- do resequencer.check_argument(found | length == 1, argument, given, 'the name of one model or its table') -%}
+    {%- do return(found[0]) -%}
+{%- endmacro %}
+
+{% macro stored_fact(last_run, name) -%}
+    {#- SQL for a number among the run_fact_keys. -#}
+    bigint(get_json_object({{ last_run }}, '$.{{ resequencer.run_fact_keys()[name] }}'))
+{%- endmacro %}
+
+{% macro _check_stored_model(relation, columns, sequence, names, sort_key) -%}
+    {#- Another `sequence` than the model's would mix the numbers of several sequences, and hide their gaps. -#}
+    {%- if not resequencer.can_be_queried(relation) -%}{%- do return(none) -%}{%- endif -%}
+    {%- do resequencer.check_argument(
+        names.last_run in columns, 'relation', relation | string, 'a model of resequence with loaded_at and the same prefix'
+    ) -%}
+    {%- for row in run_query('select ' ~ names.last_run ~ ' from ' ~ relation ~ ' limit 1').rows -%}
+        {%- set stored = fromjson(row[0])[resequencer.run_fact_keys().definition] -%}
+        {%- set wanted = 'written as in the call of resequence in ' ~ relation -%}
+        {%- do resequencer.check_argument(
+            stored['sequence'] == resequencer.definition_hash(sequence), 'sequence', sequence or none, wanted
+        ) -%}
+        {%- do resequencer.check_argument(
+            ('sort_key' in stored) == (sort_key is not none or names.sort_key in columns), 'sort_key', sort_key, wanted
+        ) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro stored_row_key(table, names) -%}
+    {#- A model with a prefix may still merge by `_row_key`. -#}
+    {%- set has_prefix = names.row_key != '_row_key' and names.row_key in resequencer.types_of_columns(table) -%}
+    {%- do return(names.row_key if has_prefix else '_row_key') -%}
+{%- endmacro %}

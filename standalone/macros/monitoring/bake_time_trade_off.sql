@@ -1,0 +1,124 @@
+{% macro bake_time_trade_off(relation, sequence=none, bake_times=none, prefix='', sort_key=none) -%}
+    {#- judged_rows judges the stored rows once per bake time. Their effective arrivals and the clock do not depend on it. -#}
+    {%- do resequencer.refuse_incremental_model('bake_time_trade_off') -%}
+    {%- set stored = resequencer.stored_model(relation, sequence, prefix, sort_key) -%}
+    {%- set names, is_sorted = stored.names, stored.sort_key is not none -%}
+    {%- set rule = {
+        'is_sorted': is_sorted, 'bake_us': 'bake_us', 'start': none if is_sorted else 'start', 'given': {},
+        'has_last': not is_sorted, 'is_last': not is_sorted, 'tiebreak': true, 'tie': 'is_copy',
+    } -%}
+    select * from (
+    with {{ resequencer._given_bake_times(bake_times) if bake_times is not none else resequencer._useful_bake_times(relation, names) }}
+
+    _stored_rows as (
+
+        -- One row per stored row that can wait or be late. A copy of a number can still announce the last one.
+        select
+            {{ resequencer.sequence_key_of(stored.sequence) }} as stored_key,
+            {{ stored.number }} as number,
+            {{ names.arrived_us }} as arrived_us,
+            {%- if not is_sorted %}
+            {{ names.start }} as start,
+            {{ names.last_number }} is not null as is_last,
+            {%- endif %}
+            -- At one time, a row that was bypassed behind the last number has come after that number.
+            {{ names.reason }} <=> 'after_last' as tiebreak,
+            {{ names.reason }} <=> 'duplicate' as is_copy
+        from {{ relation }}
+        where {{ names.verdict }} <> 'failure'{% if is_sorted %} and not {{ names.reason }} <=> 'duplicate'{% endif %}
+            and {{ names.number }} is not null
+
+    ),
+
+    _valid_rows as (
+
+        -- Each bake time gets its own copy of each sequence.
+        select /*+ broadcast(_bake_times) */
+            *,
+            struct(bake_us, stored_key) as sequence_key,
+            xxhash64(bake_us, {{ 'stored_key' if stored.has_plain_key else resequencer.hash_of_key('stored_key') }}) as sequence_hash,
+            (select {{ resequencer.stored_fact('max_by(' ~ names.last_run ~ ', ' ~ names.run ~ ')', 'clock_us') }} from {{ relation }})
+                as clock_us,
+            string(null) as fault
+        from _stored_rows
+        cross join _bake_times
+
+    ),
+
+    {{ resequencer.judged_rows('_valid_rows', rule) }}
+
+    _counts as (
+
+        select
+            bake_us,
+            count_if(reason = 'late') as late_count,
+            count_if(verdict = 'released') as released_count,
+            count_if(reason in ('waiting_for_predecessor', 'baking')) as held_count,
+            avg(if(verdict = 'released', ready_us - arrived_us, null)) / 1000 as mean_wait_ms,
+            max(if(verdict = 'released', ready_us - arrived_us, null)) / 1000 as max_wait_ms
+        from _judged
+        group by bake_us
+
+    ),
+
+    _trade_off as (
+
+        -- One row per bake time, also for an empty model.
+        select
+            bake_us div 1000 as bake_time_ms,
+            coalesce(late_count + released_count + held_count, 0) as message_count,
+            coalesce(late_count, 0) as late_count,
+            try_divide(late_count, late_count + released_count) as late_rate,
+            mean_wait_ms,
+            max_wait_ms,
+            coalesce(released_count, 0) as released_count,
+            coalesce(held_count, 0) as held_count
+        from _bake_times
+        left join _counts using (bake_us)
+
+    )
+
+    select * from _trade_off order by bake_time_ms
+    )
+{%- endmacro %}
+
+{% macro _given_bake_times(bake_times) -%}
+    {%- set wanted, durations = "a list of durations above zero, such as ['10s', '1m', '10m']", [] -%}
+    {%- for one in resequencer.list_argument('bake_times', bake_times, wanted) or [none] -%}
+        {%- set us = resequencer.microseconds_of_duration(one) -%}
+        {%- do resequencer.check_argument(us and us <= resequencer.microseconds_of_duration('36500d'), 'bake_times', bake_times, wanted) -%}
+        {%- do durations.append(us ~ 'L') -%}
+    {%- endfor -%}
+    _bake_times as (
+
+        select explode(array({{ durations | unique | join(', ') }})) as bake_us
+
+    ),
+{%- endmacro %}
+
+{% macro _useful_bake_times(relation, names) -%}
+    {%- set steps = [] -%}
+    {%- for one in '1ms 10ms 100ms 300ms 1s 3s 10s 30s 1m 2m 5m 10m 30m 1h 3h 12h 1d 3d 7d 30d 365d'.split() -%}
+        {%- do steps.append(resequencer.microseconds_of_duration(one) // 1000 ~ 'L') -%}
+    {%- endfor -%}
+    _lateness as (
+
+        select
+            coalesce(percentile_approx({{ names.lateness_ms }}, 0.25), 1000) as usual_ms,
+            coalesce(max({{ names.lateness_ms }}), 1000) as longest_ms,
+            array({{ steps | join(', ') }}) as steps_ms
+        from {{ relation }}
+        where {{ names.lateness_ms }} > 0
+
+    ),
+
+    _bake_times as (
+
+        -- The round times from below the usual lateness to the first one that makes no row late.
+        select ms * 1000 as bake_us
+        from _lateness
+        lateral view posexplode(steps_ms) steps as place, ms
+        where coalesce(get(steps_ms, place + 1) > usual_ms, true) and coalesce(get(steps_ms, place - 1) <= longest_ms, true)
+
+    ),
+{%- endmacro %}

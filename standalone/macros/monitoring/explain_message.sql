@@ -1,0 +1,138 @@
+{% macro explain_message(model, sequence=none, number=none, sort_key=none) -%}
+    {#- An operation. It prints each stored copy of one number or key, with the row that has blocked or overtaken it. -#}
+    {%- set named = resequencer.named_model(model) -%}
+    {%- set given, names = named.arguments, resequencer.verdict_names(named.arguments.prefix, is_sorted=true) -%}
+    {%- set rule = resequencer.ordering_rule(named.table, as_of=none, **given) -%}
+    {%- set key = sort_key if number is none else number -%}
+    {%- do resequencer.check_argument(key is not none, 'number', none, 'the number or the sort key of the message') -%}
+
+    {%- set values = [] if sequence is none else sequence if sequence is sequence and sequence is not string else [sequence] -%}
+    {%- do resequencer.check_argument(
+        values | length == rule.sequence | length, 'sequence', sequence,
+        'one value for each of: ' ~ rule.sequence | join(', ') if rule.sequence else 'left out, because the model has one sequence'
+    ) -%}
+
+    {%- set copies = resequencer.first_row(resequencer._copies_with_causes(named.table, rule, names, values, key)).copies -%}
+    {%- set subject = ('key ' if rule.is_sorted else 'number ') ~ key ~ (' of ' ~ values | join(', ') if values else '') -%}
+    {%- if not copies -%}
+        {%- do exceptions.raise_compiler_error(resequencer.printable(
+            model ~ ' has no row with ' ~ subject ~ '. Fix: check the values, or let a run read the row first.'
+        )) -%}
+    {%- endif -%}
+
+    {%- set lines = [] -%}
+    {%- for copy in copies -%}
+        {%- set verdict = {'bypass': 'bypassed', 'failure': 'a failure'}.get(copy.verdict, copy.verdict) -%}
+        {%- do lines.append(subject[0] | upper ~ subject[1:] ~ ' is ' ~ verdict ~ (': ' ~ copy.reason if copy.reason else '') ~ '.') -%}
+        {%- for sentence in resequencer._times_of(copy) + resequencer._cause_of(copy, rule) -%}
+            {%- do lines.append('  ' ~ sentence) -%}
+        {%- endfor -%}
+    {%- endfor -%}
+    {%- for line in lines -%}{%- do print(resequencer.printable(line)) -%}{%- endfor -%}
+{%- endmacro %}
+
+{% macro _copies_with_causes(table, rule, names, values, key) -%}
+    {%- set shown = 'struct(other.arrived_us, other.shown, other.settled_us)' -%}
+    with _rows as (
+
+        -- The rows of the sequence.
+        select
+            {{ resequencer.stored_row_key(table, names) }} as row_key,
+            {{ names.number }} as number,
+            string({{ names.sort_key if rule.is_sorted else names.number }}) as shown,
+            {{ names.verdict }} as verdict,
+            {{ names.reason }} as reason,
+            {{ names.arrived_us }} as arrived_us,
+            {{ resequencer.microseconds_of_time(rule.arrived_at) if '_metadata' not in rule.arrived_at else 'null' }} as own_us,
+            unix_micros({{ names.settled_at }}) as settled_us,
+            {{ names.release_position }} as position,
+            {{ names.settled_run }} as settled_run,
+            {{ names.start }} as start,
+            {{ names.last_run }} as last_run
+        from {{ table }}
+        where true
+            {%- for column, value in zip(rule.sequence, values) %}
+            and string({{ column }}) <=> {{ resequencer.sql_text(value | lower if value is boolean else value) }}
+            {%- endfor %}
+
+    ),
+
+    _copies as (
+
+        select * from _rows
+        where number = {{ resequencer.number_of(dict(rule, types={rule.number: 'string'}), resequencer.sql_text(key)) }}
+        order by arrived_us, reason <=> 'duplicate', row_key
+        limit 20
+
+    ),
+
+    _causes as (
+
+        select
+            own.row_key,
+            min(if(other.number > own.number and other.verdict = 'released', {{ shown }}, null)) as overtaken_by,
+            min(if(other.number >= own.number and other.reason in ('waiting_for_predecessor', 'baking'), {{ shown }}, null)) as timer_of,
+            max(if(other.position < own.position and other.arrived_us = own.settled_us, {{ shown }}, null)) as freed_by,
+            -- The highest number that had been released when this row arrived, or that has been released now.
+            max(if(other.number < own.number and other.verdict = 'released'
+                and (own.verdict = 'pending' or other.settled_us <= own.arrived_us), other.number, null)) as released_before
+        from _copies as own
+        cross join _rows as other
+        group by own.row_key
+
+    )
+
+    select sort_array(collect_list(struct(
+        arrived_us, reason <=> 'duplicate' as is_copy, verdict, reason, own_us, settled_us, position, settled_run,
+        bigint(substring_index(row_key, '-', 1)) as landed_run, overtaken_by, timer_of, freed_by,
+        coalesce(try_add(released_before, 1), start) as missing, {{ resequencer.stored_fact('last_run', 'bake_us') }} as bake_us
+    ))) as copies
+    from _copies
+    inner join _causes using (row_key)
+{%- endmacro %}
+
+{% macro _times_of(copy) -%}
+    {%- set own_us = copy.arrived_us if copy.own_us is none else copy.own_us -%}
+    {%- set sentences = ['It arrived at ' ~ resequencer.shown_time(own_us) ~ ', and run ' ~ copy.landed_run ~ ' read it.'] -%}
+    {%- if own_us is none -%}
+        {%- do return(['Run ' ~ copy.landed_run ~ ' read it.']) -%}
+    {%- elif own_us != copy.arrived_us -%}
+        {%- do sentences.append("It counts from the previous run's clock, " ~ resequencer.shown_time(copy.arrived_us) ~ '.') -%}
+    {%- endif -%}
+    {%- do sentences.append(
+        'Run ' ~ copy.settled_run ~ ' released it at ' ~ resequencer.shown_time(copy.settled_us) ~ ', in position ' ~ copy.position ~ '.'
+    ) if copy.verdict == 'released' -%}
+    {%- do return(sentences) -%}
+{%- endmacro %}
+
+{% macro _cause_of(copy, rule) -%}
+    {%- set noun = 'key' if rule.is_sorted else 'number' -%}
+    {%- if copy.reason == 'late' and copy.overtaken_by -%}
+        {%- set other = copy.overtaken_by -%}
+        {%- do return([
+            'It was overtaken by ' ~ noun ~ ' ' ~ other.shown ~ ', which arrived at ' ~ resequencer.shown_time(other.arrived_us)
+            ~ ' and was released at ' ~ resequencer.shown_time(other.settled_us) ~ '.',
+            'Only a bake time above {:.15g} seconds would have waited for it.'.format((copy.arrived_us - other.arrived_us) / 1000000),
+        ]) -%}
+    {%- elif copy.reason in ['waiting_for_predecessor', 'baking'] -%}
+        {%- set blocked = [] if copy.reason == 'baking' else ['It waits for number ' ~ copy.missing ~ ', which has not arrived.'] -%}
+        {%- if copy.bake_us is none -%}{%- do return(blocked + ['Without a bake time, it waits forever.']) -%}{%- endif -%}
+        {%- do return(blocked + [
+            'It is due at ' ~ resequencer.shown_time(copy.timer_of.arrived_us + copy.bake_us) ~ ' at the latest, when '
+            ~ noun ~ ' ' ~ copy.timer_of.shown ~ ' has waited for the bake time.'
+        ]) -%}
+    {%- elif copy.verdict == 'released' and copy.settled_us > copy.arrived_us -%}
+        {%- set blocked = [] if rule.is_sorted or copy.missing is none else ['It waited for number ' ~ copy.missing ~ '.'] -%}
+        {%- set is_freed = copy.freed_by and not rule.is_sorted -%}
+        {%- do return(blocked + [
+            'The arrival of number ' ~ copy.freed_by.shown ~ ' ended its wait.' if is_freed else 'The bake time ended its wait.'
+        ]) -%}
+    {%- endif -%}
+    {%- do return({
+        'duplicate': ['An earlier row has the same ' ~ ('key and message_id' if rule.is_sorted else 'number') ~ '.'],
+        'after_clock': ['The clock has not reached its arrival yet.'],
+        'before_start': ['The sequence starts at a higher number.'],
+        'after_last': ['Another row has announced a lower last number.'],
+        'last_conflict': ['It announces a last number that contradicts an earlier announcement, or its own total.'],
+    }.get(copy.reason, [])) -%}
+{%- endmacro %}

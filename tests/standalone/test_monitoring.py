@@ -1,0 +1,90 @@
+"""The manual's page on monitoring, over the example's scans with fixed times."""
+
+import csv
+import re
+
+import pytest
+from tests.support.manual import blocks, first_table, read
+from tests.support.user_project import PACKAGE, call
+
+PAGE = read("docs/monitoring.md")
+HALF_PAST_NOON = 1_769_862_600
+HOSTILE = "x' or '1\x1b[0m"
+TESTS = """
+models:
+  - name: ordered_scans
+    data_tests:
+      - resequencer.max_late_rate: {name: tolerant, arguments: {rate: 0.17}}
+      - resequencer.max_late_rate: {name: strict, arguments: {rate: 0.16}}
+      - resequencer.max_late_rate: {name: recently, arguments: {rate: 0.17, recent: 1m}}
+"""
+
+
+def test_an_incremental_model_shows_what_it_did(user):
+    def land(load):
+        rows = [
+            (load, one["parcel"], int(one["scan"]), one["is_delivery"] == "true", HALF_PAST_NOON - 60 * int(one["minutes_ago"]))
+            for one in csv.DictReader((PACKAGE / "example/seeds/parcel_scans.csv").read_text().splitlines())
+            if int(one["load_id"]) == load
+        ]  # fmt: skip
+        user.replace("scans", "load_id int, parcel string, scan int, is_delivery boolean, second int", rows)
+
+    def explain(arguments):
+        return (
+            "run-operation",
+            "resequencer.explain_message",
+            "--args",
+            str({"model": "ordered_scans"} | arguments),
+        )
+
+    (hook, trade_off), (counts, late) = blocks(PAGE, "sql"), blocks(PAGE, "text")
+    user.models(
+        landed_scans=f"select *, timestamp_seconds(second) as received_at from {user.schema}.scans",
+        ordered_scans=hook + blocks(read("README.md"), "sql")[0],
+    )
+    (user.root / "models/tests.yml").write_text(TESTS)
+    land(1)
+    user.dbt("run")
+    land(2)
+    assert sorted(user.errors("build")) == ["recently", "strict"]
+    assert user.log == [counts.strip()]
+    user.dbt("run-operation", "resequencer.print_run_counts", "--args", "model: ordered_scans")
+    assert user.log == [counts.strip()]
+
+    user.dbt(*explain({"sequence": "B", "number": 2}))
+    assert user.log == late.splitlines()
+    user.dbt(*explain({"sequence": "B", "number": 5}))
+    assert "It waits for number 4, which has not arrived.  It is due at 2026-01-31 12:40:00" in "".join(
+        user.log
+    )
+    user.dbt(*explain({"sequence": "A", "number": 3}))
+    assert re.search(
+        "position 3.*waited for number 2.*arrival of number 2 ended.*bypassed: duplicate", "".join(user.log)
+    )
+    user.dbt(*explain({"sequence": "B", "number": 3}))
+    assert user.log[-1] == "  The bake time ended its wait."
+    assert "no row with number 2 of x' or '1" in user.refusal(*explain({"sequence": HOSTILE, "number": 2}))
+
+    given, chosen, status = user.compiled(
+        trade_off,
+        call("bake_time_trade_off", "ref('ordered_scans')", sequence="parcel"),
+        call("status_of_verdicts", "ref('ordered_scans')", sequence="parcel"),
+    )
+    header, *rows = first_table(PAGE)
+    assert user.rows(f"select {', '.join(header)} from ({given}) order by 1") == [
+        pytest.approx(tuple(map(float, row)), abs=0.005) for row in rows
+    ]
+    assert user.rows(f"select bake_time_ms div 60000, late_count from ({chosen}) order by 1") == [
+        (2, 2), (5, 1), (10, 1), (30, 0),
+    ]  # fmt: skip
+    assert user.rows(
+        f"select unix_seconds(held_since), unix_seconds(due_at) from ({status}) order by parcel"
+    ) == [
+        (None, None),
+        (HALF_PAST_NOON, HALF_PAST_NOON + 600),
+    ]
+
+    user.rows("delete from {s}.ordered_scans where verdict = 'pending'")
+    land(3)
+    user.dbt("run", "--select", "ordered_scans")
+    assert user.log == ["ordered_scans: no new or pending rows."]
