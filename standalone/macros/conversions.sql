@@ -109,8 +109,8 @@
 {%- endmacro %}
 
 {% macro operand(sql) -%}
-    {#- The SQL in parentheses, unless it is a name. -#}
-    {%- do return(sql if modules.re.fullmatch('[\\w.]+|`[^`]+`', sql | string) else '(' ~ sql ~ ')') -%}
+    {#- The SQL in parentheses, unless it is a name or a plain call. -#}
+    {%- do return(sql if modules.re.fullmatch('[\\w.]+|`[^`]+`|\\w+[(][\\w.]*[)]', sql | string) else '(' ~ sql ~ ')') -%}
 {%- endmacro %}
 
 {% macro _conversion(type, conversions) -%}

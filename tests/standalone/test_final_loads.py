@@ -120,9 +120,11 @@ def test_incremental_models_of_release_0_7_continue_and_warn_of_their_loaders(us
     models(**RECOMMENDED)
     queries = {one.node.name: one.node.compiled_code for one in user.dbt("run")}
     skipped, lagging = user.log
-    assert "unchanged: The run skips 1 rows without a verdict" in skipped
+    assert "unchanged: The run skips rows without a verdict" in skipped
+    assert "It has found 1." in skipped
     assert "lookback='all'" in skipped
-    assert "unchanged: 1 new rows lie more than the bake time behind" in lagging
+    assert "unchanged: New rows lie more than the bake time behind" in lagging
+    assert "This run has 1 of them." in lagging
     assert "as_of='newest'" in lagging
 
     assert "(load > 40 or load between 30 and 30 or load between 20 and 20)" in queries["upgraded"]

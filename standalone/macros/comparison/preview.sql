@@ -23,9 +23,7 @@
         Equal copies have no order, so the stored duplicate comes last. Otherwise they could swap their verdicts.
     -#}
     {%- set arrival_order = [
-        "bigint(substring_index(" ~ row_key ~ ", '-', 1))",
-        resequencer.microseconds_of_time(rule.arrived_at, rule.types.get(rule.arrived_at)),
-    ] + rule.tiebreak + [
+        resequencer.order_within_arrival(row_key, given, types),
         resequencer.number_of(rule, rule.number),
         names.reason ~ " <=> 'duplicate'",
         "bigint(substring_index(" ~ row_key ~ ", '-', -1))",

@@ -62,7 +62,8 @@
 
 {% macro comparable_load(loaded_at, type) -%}
     {#- SQL that can be compared with a load_literal. Except for text, that is the column itself, so that Spark skips files. -#}
-    {%- do return(resequencer.load_number(loaded_at) if resequencer.is_text_load(type) else resequencer.operand(loaded_at)) -%}
+    {%- if not resequencer.is_text_load(type) -%}{%- do return(resequencer.operand(loaded_at)) -%}{%- endif -%}
+    {%- do return(resequencer.load_number('string(' ~ loaded_at ~ ')', 'string')) -%}
 {%- endmacro %}
 
 {% macro load_literal(load, type) -%}

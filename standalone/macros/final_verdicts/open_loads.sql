@@ -104,14 +104,14 @@
     {%- do exceptions.raise_compiler_error(resequencer.time_of_query_error()) if found.compared.is_time_of_query -%}
     {%- if found.compared.skipped_rows and not found.has_warned -%}
         {%- do resequencer.warn_of_input(
-            'The run skips ' ~ found.compared.skipped_rows ~ ' rows without a verdict, because their ' ~ rule.loaded_at ~ ' is below '
-            ~ resequencer.shown_load(cursor.load, cursor.type) ~ '. Fix: ' ~ fix
+            'The run skips rows without a verdict, because their ' ~ rule.loaded_at ~ ' is below '
+            ~ resequencer.shown_load(cursor.load, cursor.type) ~ '. It has found ' ~ found.compared.skipped_rows ~ '. Fix: ' ~ fix
         ) -%}
     {%- endif -%}
     {%- if found.compared.lagging_rows -%}
         {%- do resequencer.warn_of_input(
-            found.compared.lagging_rows ~ " new rows lie more than the bake time behind the previous run's clock, so punctual rows can be"
-            ~ " late. Fix: give as_of='newest', so that the clock follows the data."
+            "New rows lie more than the bake time behind the previous run's clock, so punctual rows can be late. This run has "
+            ~ found.compared.lagging_rows ~ " of them. Fix: give as_of='newest'. The clock then waits for the data, and follows it."
         ) -%}
     {%- endif -%}
     {%- do return(dict(found.compared, first_load_rows=found.get('first_load_rows'))) -%}

@@ -4,6 +4,8 @@
     {#-
         The model behind a relation, as a rule with_input_types. It has these further entries:
           names     its verdict_names
+          columns   its known_columns
+          row_key   the name of its key
           sort_key  SQL for its sort key, or none
           number    SQL for a row's number. It stops a query that takes a sort key for a number
     -#}
@@ -23,7 +25,10 @@
             ), {{ names.number }})
     {%- endset -%}
     {%- set rule = resequencer.with_input_types({'sequence': sequence, 'end': end, 'tiebreak': [], 'clock': {}}, relation, columns) -%}
-    {%- do return(dict(rule, names=names, sort_key=sort_key, number=names.number if columns or sort_key else checked_number)) -%}
+    {%- do return(dict(
+        rule, names=names, columns=columns, sort_key=sort_key, number=names.number if columns or sort_key else checked_number,
+        row_key='_row_key' if columns and names.row_key not in columns else names.row_key
+    )) -%}
 {%- endmacro %}
 
 {% macro named_model(name) -%}
@@ -32,6 +37,22 @@
     {%- set arguments = node.config.meta.get('resequencer_arguments') -%}
     {%- do resequencer.check_argument(arguments, 'model', name, 'a model of resequence with loaded_at') -%}
     {%- do return({'table': node.relation_name, 'arguments': arguments}) -%}
+{%- endmacro %}
+
+{% macro arguments_behind(relation) -%}
+    {#- The arguments of the call in the model that a relation names, or {}. -#}
+    {%- for node in (graph.nodes.values() if execute else []) if node.relation_name == relation | string -%}
+        {%- do return(node.config.meta.get('resequencer_arguments') or {}) -%}
+    {%- endfor -%}
+    {%- do return({}) -%}
+{%- endmacro %}
+
+{% macro order_within_arrival(row_key, arguments, columns) -%}
+    {#- SQL for the order of stored rows with one effective arrival: the run in which they landed, their own time and their tiebreak. -#}
+    {%- set parts, arrived_at = ['bigint(substring_index(' ~ row_key ~ ", '-', 1))"], arguments.get('arrived_at') -%}
+    {%- do parts.append(resequencer.microseconds_of_time(arrived_at, columns.get(arrived_at)))
+        if arrived_at and '_metadata.' not in arrived_at -%}
+    {%- do return((parts + resequencer.list_argument('tiebreak', arguments.get('tiebreak'))) | join(', ')) -%}
 {%- endmacro %}
 
 {% macro model_with(field, value, argument, given) -%}

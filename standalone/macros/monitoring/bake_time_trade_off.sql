@@ -5,7 +5,7 @@
     {%- set names, is_sorted = stored.names, stored.sort_key is not none -%}
     {%- set rule = {
         'is_sorted': is_sorted, 'bake_us': 'bake_us', 'start': none if is_sorted else 'start', 'given': {},
-        'has_last': not is_sorted, 'is_last': not is_sorted, 'tiebreak': true, 'tie': 'is_copy',
+        'has_last': not is_sorted, 'is_last': not is_sorted, 'total': not is_sorted, 'tiebreak': true, 'tie': 'is_copy',
     } -%}
     select * from (
     with {{ resequencer._given_bake_times(bake_times) if bake_times is not none else resequencer._useful_bake_times(relation, names) }}
@@ -19,10 +19,11 @@
             {{ names.arrived_us }} as arrived_us,
             {%- if not is_sorted %}
             {{ names.start }} as start,
-            {{ names.last_number }} is not null as is_last,
+            {{ names.last_number }} = {{ names.number }} as is_last,
+            {{ names.last_number }} - {{ names.start }} + 1 as total,
             {%- endif %}
-            -- At one time, a row that was bypassed behind the last number has come after that number.
-            {{ names.reason }} <=> 'after_last' as tiebreak,
+            struct({{ resequencer.order_within_arrival(stored.row_key, resequencer.arguments_behind(relation), stored.columns) }})
+                as tiebreak,
             {{ names.reason }} <=> 'duplicate' as is_copy
         from {{ relation }}
         where {{ names.verdict }} <> 'failure'{% if is_sorted %} and not {{ names.reason }} <=> 'duplicate'{% endif %}

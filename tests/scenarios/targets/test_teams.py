@@ -85,7 +85,7 @@ def test_a_team_builds_edits_compares_and_merges(team, tmp_path):
     team.follow("docs/teams.md", 1)
     wanted = {key: (old[key], new[key]) for key in old if old[key] != new[key]}
     assert len(wanted) > 20
-    other_verdicts = sum(before[:2] != after[:2] for before, after in wanted.values())
+    other_verdicts = sum(before[0] != after[0] for before, after in wanted.values())
     assert team.log[-1].startswith(f"### {other_verdicts} of {len(old)} verdicts differ. Of the others")
     (changes,) = team.compiled(
         f"{{{{ resequencer.changed_verdicts('{team.schema}.resequencer__ledger', '{team.schema}_ci.resequencer__ledger') }}}}"
