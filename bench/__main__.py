@@ -18,6 +18,7 @@ from bench import (
     hl7,
     macro,
     many_keys,
+    model_options,
     package,
     peers,
     releases,
@@ -30,7 +31,7 @@ from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "peers", *final_verdicts.ROWS, "compare", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
+    "peers", *final_verdicts.ROWS, "sort-key", "trade-off", "compare", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "hl7", "soak",
 ]  # fmt: skip
@@ -90,6 +91,8 @@ def _measure(
     count, large_count = arrivals or MILLION, arrivals or 2 * MILLION
     rows: dict[str, Callable[[], Iterable[Measure]]] = {
         "peers": lambda: peers.against_peers(lake, count, rounds),
+        "sort-key": lambda: model_options.sort_key(lake, count, rounds),
+        "trade-off": lambda: model_options.trade_off(lake, count, rounds),
         "compare": lambda: comparison.against_deciding(lake, count, rounds),
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: macro.whole_process(lake, rounds, baseline),

@@ -1,0 +1,54 @@
+"""The cost of a sort key, and of the trade-off over a stored model."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+
+from bench.arrivals import BAKE_TIME
+from bench.lake import Lake
+from bench.macro import model_seconds, user_project
+from bench.measures import Measure, arrivals_table, in_pairs
+
+_MODEL = """
+{{ config(materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='_row_key', partition_by='verdict') }}
+{{ resequencer.resequence(
+    '%s', sequence='sequence_id', arrived_at='arrived_at', bake_time='%s', as_of='newest', loaded_at='position div 10000', %s
+) }}
+"""
+_TRADE_OFF = """
+{{ config(materialized='table', file_format='delta') }}
+{{ resequencer.bake_time_trade_off('macro.%s', sequence='sequence_id', bake_times=['10s', '1m', '10m']) }}
+"""
+_BY_NUMBER = "number='sequence_number'"
+
+
+def first_build(lake: Lake, name: str, count: int, order: str = _BY_NUMBER) -> Callable[[], float]:
+    """A first build of the model `macro.<name>`, over sequences of 100 rows."""
+    project = user_project(
+        lake.home / name, _MODEL % (arrivals_table(lake, count, count // 100), BAKE_TIME, order)
+    )
+
+    def build() -> float:
+        lake.spark.sql(f"drop table if exists macro.{name}")
+        return model_seconds(lake, project)
+
+    return build
+
+
+def sort_key(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
+    """sort-key: the numbers as a sort key with a message id, and as numbers."""
+    by_key = first_build(lake, "by_key", count, "sort_key='sequence_number', message_id='message_id'")
+    pairs = in_pairs(by_key, first_build(lake, "by_number", count), rounds)
+    yield Measure("sort-key", f"a first {count:,} rows with sort_key and message_id", "with number", pairs)
+
+
+def trade_off(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
+    """trade-off: three bake times over a stored model, and over one with a tenth of its rows."""
+    sides = []
+    for size in (count, count // 10):
+        first_build(lake, f"stored_{size}", size)()
+        project = user_project(lake.home / f"trade_off_{size}", _TRADE_OFF % f"stored_{size}")
+        sides.append(partial(model_seconds, lake, project))
+    pairs = in_pairs(sides[0], sides[1], rounds)
+    yield Measure("trade-off", f"three bake times over {count:,} rows", f"over {count // 10:,}", pairs)
