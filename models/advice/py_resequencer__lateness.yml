@@ -29,3 +29,9 @@ models:
         description: 'Lateness that 95 % of them do not exceed, in milliseconds.'
       - name: p99_ms
         description: 'Lateness that 99 % of them do not exceed, in milliseconds.'
+      - name: restarted_sequences
+        description: Sequences whose sender has probably restarted its counter (docs/advice.md).
+      - name: messages_after_restarts
+        description: Messages left out because they follow such a restart and do not exceed the old highest number. Includes duplicates.
+      - name: history_ms
+        description: Time from the first to the last message of the distribution, in milliseconds.

@@ -44,7 +44,10 @@ final as (
         coalesce(lateness.landed_late_count, 0) as landed_late_count,
         advice.outage_count,
         coalesce(advice.has_too_few_outages, false) as has_too_few_outages,
-        advice.calm_advised_ms
+        advice.calm_advised_ms,
+        coalesce(lateness.restarted_sequences, 0) as restarted_sequences,
+        coalesce(lateness.messages_after_restarts, 0) as messages_after_restarts,
+        coalesce(coalesce(advice.advised_ms, advice.calm_advised_ms) > lateness.history_ms, false) as exceeds_history
     from rulesets
     left join advice on rulesets.ruleset = advice.ruleset
     left join lateness on rulesets.ruleset = lateness.ruleset

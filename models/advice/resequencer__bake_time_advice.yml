@@ -91,3 +91,12 @@ models:
         description: >
           The current advice for the history without its outages, in milliseconds. It can raise an automatic bake time, but not lower it.
           Null unless has_too_few_outages is true, and null with too little data.
+      - name: restarted_sequences
+        data_type: bigint
+        description: Sequences whose sender has probably restarted its counter (docs/advice.md).
+      - name: messages_after_restarts
+        data_type: bigint
+        description: Messages left out because they follow such a restart and do not exceed the old highest number. Includes duplicates.
+      - name: exceeds_history
+        data_type: boolean
+        description: Whether advised_ms, or else calm_advised_ms, is longer than the time from the first to the last message used.

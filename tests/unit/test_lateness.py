@@ -11,15 +11,16 @@ from resequencer.advice.on_spark.lateness import (
     lateness_by_ruleset,
     lateness_by_slice,
     lateness_us,
-    ordered_messages,
 )
+from resequencer.advice.on_spark.of_ledger import ledger_arrivals
 
 
 def lateness(spark: SparkSession, ledger: Ledger) -> dict[str, int]:
     """Lateness in microseconds by message."""
-    messages = ordered_messages(ledger.frame(spark))
-    rows = messages.select("message_id", lateness_us(messages["number"]).alias("us")).collect()
-    return {row["message_id"]: row["us"] for row in rows}
+    frame = ledger.frame(spark)
+    ids = dict(frame.select(sf.xxhash64("message_id"), "message_id").collect())
+    rows = ledger_arrivals(frame).select("message", "is_ordered", lateness_us().alias("us")).collect()
+    return {ids[row["message"]]: row["us"] for row in rows if row["is_ordered"]}
 
 
 def test_lateness_counts_from_the_first_higher_arrival(spark: SparkSession) -> None:
@@ -127,7 +128,10 @@ def test_distribution_is_exact(spark: SparkSession) -> None:
         ledger.add(f"s{n}", 1, 10 + (n - 1) / 1000, *(("bypass", "late") if n > 95 else ()))
     ledger.add("in order", 1, 0, ruleset="calm")
     ledger.add("in order", 2, 1, ruleset="calm")
-    rows = {row["ruleset"]: row.asDict() for row in lateness_by_ruleset(ledger.frame(spark)).collect()}
+    rows = {
+        row["ruleset"]: row.asDict()
+        for row in lateness_by_ruleset(ledger_arrivals(ledger.frame(spark))).collect()
+    }
     # Sorted: 101 zeros (of the 100 second numbers and the first sequence), then 1, 2, … 99 ms.
     assert rows["orders"] == {
         "ruleset": "orders",
@@ -150,7 +154,7 @@ def test_distribution_is_exact(spark: SparkSession) -> None:
 
 
 def test_an_empty_ledger_has_no_distribution(spark: SparkSession) -> None:
-    assert lateness_by_ruleset(Ledger().frame(spark)).collect() == []
+    assert lateness_by_ruleset(ledger_arrivals(Ledger().frame(spark))).collect() == []
 
 
 def test_what_landed_late_tells_nothing_about_lateness(spark: SparkSession) -> None:
@@ -162,11 +166,14 @@ def test_what_landed_late_tells_nothing_about_lateness(spark: SparkSession) -> N
     ledger.add("a", 4, 90, arrived=2)
     ledger.add("only late", 1, 90, ruleset="parts", arrived=1)
     ledger.add("a", 3, 95)
-    rows = {row["ruleset"]: row.asDict() for row in lateness_by_ruleset(ledger.frame(spark)).collect()}
+    rows = {
+        row["ruleset"]: row.asDict()
+        for row in lateness_by_ruleset(ledger_arrivals(ledger.frame(spark))).collect()
+    }
     told = ("sample_size", "landed_late_count", "out_of_order_share", "late_share", "max_ms")
     assert [rows["orders"][name] for name in told] == [3, 2, 2 / 3, 0.0, 5_000.0]
     assert [rows["parts"][name] for name in told] == [0, 1, None, None, None]
-    counted = lateness_by_slice(ledger.frame(spark), 100_000_000)
+    counted = lateness_by_slice(ledger_arrivals(ledger.frame(spark)), 100_000_000)
     found = counted.select("ruleset", "lateness_ms", "message_count").collect()
     assert sorted(map(tuple, found)) == [("orders", 0, 1), ("orders", 3_968, 1), ("orders", 4_992, 1)]
 
@@ -175,7 +182,7 @@ def test_lateness_by_slice_is_binned(spark: SparkSession) -> None:
     ledger = Ledger()
     for sequence, number, at in [("a", 2, 9), ("a", 1, 10.5), ("b", 1, -0.5), ("c", 2, 1), ("c", 1, 6.001)]:
         ledger.add(sequence, number, at)
-    frame = lateness_by_slice(ledger.frame(spark), 5_000_000)
+    frame = lateness_by_slice(ledger_arrivals(ledger.frame(spark)), 5_000_000)
     rows = frame.select(sf.unix_seconds("slice_start"), "lateness_ms", "message_count").collect()
     # 1,500 and 5,001 ms to six bits.
     assert sorted(map(tuple, rows)) == [(-5, 0, 1), (0, 0, 1), (5, 0, 1), (5, 4_992, 1), (10, 1_472, 1)]
@@ -191,7 +198,7 @@ def test_slices_are_as_long_as_leaves_enough_of_them(spark: SparkSession) -> Non
             ledger.add(ruleset, number, 60 * minutes * number, ruleset=ruleset)
     # Neither a pause nor a clock that was wrong makes them longer.
     ledger.add("two_hours", 1000, 1e9, ruleset="two_hours")
-    rows = lateness_by_slice(ledger.frame(spark)).toPandas()
+    rows = lateness_by_slice(ledger_arrivals(ledger.frame(spark))).toPandas()
     minutes = (rows.groupby("ruleset")["slice_us"].unique() / 60_000_000).map(list)
     assert minutes.to_dict() == {"short": [1], "two_hours": [1], "day": [15], "months": [1440]}
     assert (rows.groupby("ruleset")["message_count"].sum() == [100, 70, 50, 121]).all()

@@ -17,6 +17,7 @@ from tests.unit.ledger import spark as spark
 
 from resequencer.advice.on_spark.bake_times import advice, trade_off
 from resequencer.advice.on_spark.lateness import lateness_by_ruleset, lateness_by_slice
+from resequencer.advice.on_spark.of_ledger import ledger_arrivals
 from resequencer.advice.on_spark.policies import what_if
 from resequencer.advice.on_spark.reordering import reordering
 
@@ -38,6 +39,10 @@ def policies(spark: SparkSession, *rows: dict[str, Any]) -> Any:
     names = [column.split()[0] for column in POLICIES.split(",")]
     filled = [DEFAULT | {"order_group": row["ruleset"]} | row for row in rows]
     return spark.createDataFrame([tuple(row[name] for name in names) for row in filled], POLICIES)
+
+
+def arrivals_of(ledger: Any, asked: Any) -> Any:
+    return ledger_arrivals(ledger, asked.first()["sequence_class"])
 
 
 def random_ledger(seed: int) -> tuple[Ledger, pd.DataFrame]:
@@ -67,7 +72,9 @@ def test_the_trade_off_is_what_was_written_down(spark: SparkSession, is_sequence
         {"ruleset": "ticks", "is_closed_form": False},
     )
     curve = (
-        trade_off(frame, lateness_by_slice(frame, 1_000_000), asked).toPandas().sort_values("bake_time_ms")
+        trade_off(arrivals_of(frame, asked), lateness_by_slice(ledger_arrivals(frame), 1_000_000), asked)
+        .toPandas()
+        .sort_values("bake_time_ms")
     )
     assert set(curve["ruleset"]) == {"orders"}
     assert {1, 1234} < set(curve["bake_time_ms"])
@@ -183,7 +190,9 @@ def test_what_comes_after_the_clock_is_not_of_the_curve(spark: SparkSession) -> 
     ledger.add("a", 4, 30, "pending", "after_clock")
     frame = ledger.frame(spark, clock=EPOCH + timedelta(seconds=20))
     asked = policies(spark, {"ruleset": "orders", "bake_us": 7_000_000})
-    curve = trade_off(frame, lateness_by_slice(frame, 1_000_000), asked).toPandas()
+    curve = trade_off(
+        arrivals_of(frame, asked), lateness_by_slice(ledger_arrivals(frame), 1_000_000), asked
+    ).toPandas()
     assert set(curve["message_count"]) == {3}
 
 
@@ -193,7 +202,9 @@ def test_no_bake_time_at_all_is_of_the_curve(spark: SparkSession) -> None:
     frame = ledger.frame(spark, clock=EPOCH + timedelta(seconds=1000))
     keys = {"is_sequence": False, "start_number": None}
     asked = policies(spark, {"ruleset": "orders", "bake_us": 0} | keys, {"ruleset": "ticks"})
-    curve = trade_off(frame, lateness_by_slice(frame, 1_000_000), asked).toPandas()
+    curve = trade_off(
+        arrivals_of(frame, asked), lateness_by_slice(ledger_arrivals(frame), 1_000_000), asked
+    ).toPandas()
     # What waits for ever has no such point.
     (static,) = curve[curve["bake_time_ms"] == 0].to_dict("records")
     assert static["ruleset"] == "orders"
@@ -258,14 +269,16 @@ def test_classes_of_sequences_add_up_to_all(spark: SparkSession) -> None:
         {"ruleset": "orders", "sequence_class": "nullif(if(sequence_id < 'c', 'early', 'other'), 'other')"},
         {"ruleset": "ticks", "is_closed_form": False},
     )
-    curve = trade_off(frame, lateness_by_slice(frame, 1_000_000), asked).toPandas()
+    curve = trade_off(
+        arrivals_of(frame, asked), lateness_by_slice(ledger_arrivals(frame), 1_000_000), asked
+    ).toPandas()
     assert set(curve["sequence_class"].dropna()) == {"early", ""}
     counts = ["message_count", "late_count", "released_count", "total_wait_ms"]
     of_all = curve[curve["sequence_class"].isna()].set_index("bake_time_ms")[counts]
     by_class = curve[curve["sequence_class"].notna()].groupby("bake_time_ms")[counts].sum()
     pd.testing.assert_frame_equal(of_all.sort_index(), by_class.sort_index())
     assert curve["mean_wait_ms"].nunique() > len(of_all)
-    lateness = lateness_by_ruleset(frame, "sequence_id").toPandas()
+    lateness = lateness_by_ruleset(ledger_arrivals(frame, "sequence_id"), by_class=True).toPandas()
     assert len(lateness) == 2 * (1 + 6)
     orders = lateness[lateness["ruleset"] == "orders"].set_index("sequence_class")
     assert orders.loc[[*"abcdef"], "sample_size"].sum() == orders["sample_size"].sum() / 2
@@ -282,7 +295,9 @@ def test_with_many_rulesets_bake_times_are_the_same_for_all(spark: SparkSession)
     asked = policies(
         spark, *({"ruleset": name, "bake_us": 7_000 + place % 3 * 1000} for place, name in enumerate(names))
     )
-    curve = trade_off(frame, lateness_by_slice(frame, 1_000_000), asked).toPandas()
+    curve = trade_off(
+        arrivals_of(frame, asked), lateness_by_slice(ledger_arrivals(frame), 1_000_000), asked
+    ).toPandas()
     grids = {tuple(sorted(rows["bake_time_ms"])) for _, rows in curve.groupby("ruleset")}
     assert len(grids) == 1
     assert {7, 8, 9} < set(next(iter(grids)))
@@ -295,13 +310,13 @@ def test_with_many_rulesets_bake_times_are_the_same_for_all(spark: SparkSession)
 def test_advice_is_of_every_ruleset_and_slice(spark: SparkSession) -> None:
     ledger, _ = random_ledger(5)
     frame = ledger.frame(spark)
-    lateness = lateness_by_slice(frame, 2_000_000)
+    lateness = lateness_by_slice(ledger_arrivals(frame), 2_000_000)
     asked = policies(
         spark,
         {"ruleset": "orders", "target_late_rate": 0.3},
         {"ruleset": "ticks", "late_cost": 20.0, "wait_cost": 0.5},
     )
-    rows = advice(lateness, trade_off(frame, lateness, asked), asked).toPandas()
+    rows = advice(lateness, trade_off(arrivals_of(frame, asked), lateness, asked), asked).toPandas()
     now = rows[rows["slice_start_us"].isna()].set_index("ruleset")
     assert set(now.index) == {"orders", "ticks"}
     assert now.loc["orders", "target_late_rate"] == 0.3
@@ -358,8 +373,8 @@ def test_history_that_lands_in_parts_is_advised_as_what_landed_in_time(spark: Sp
 
     def told() -> tuple[list[list[Any]], dict[str, Any]]:
         frame = ledger.frame(spark)
-        lateness = lateness_by_slice(frame, 10_000_000)
-        curve = trade_off(frame, lateness, asked)
+        lateness = lateness_by_slice(ledger_arrivals(frame), 10_000_000)
+        curve = trade_off(arrivals_of(frame, asked), lateness, asked)
         figures = curve.toPandas().sort_values("bake_time_ms")
         names = ["bake_time_ms", "late_count", "message_count", "mean_wait_ms", "p99_wait_ms", "max_buffered"]
         (advised,) = advice(lateness, curve, asked).where("slice_start_us is null").collect()
@@ -375,7 +390,7 @@ def test_history_that_lands_in_parts_is_advised_as_what_landed_in_time(spark: Sp
             ledger.add("s", number + 1, clock, arrived=number + chance.uniform(0, 20), batch=1)
         ledger.add("s", 200 + part, clock, "bypass", "late", arrived=190)
     assert told() == alone
-    (lateness,) = lateness_by_ruleset(ledger.frame(spark)).collect()
+    (lateness,) = lateness_by_ruleset(ledger_arrivals(ledger.frame(spark))).collect()
     assert (lateness["sample_size"], lateness["landed_late_count"]) == (400, 303)
 
 

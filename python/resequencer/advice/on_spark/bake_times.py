@@ -1,4 +1,4 @@
-"""Compute bake time advice and the trade-off curve from the ledger, on Spark."""
+"""Compute bake time advice and the trade-off curve from plain arrivals, on Spark."""
 
 from __future__ import annotations
 
@@ -30,18 +30,18 @@ The list includes the current bake times only if there are at most _MANY_IN_FORC
 """
 
 
-def trade_off(ledger: DataFrame, lateness: DataFrame, policies: DataFrame) -> DataFrame:
+def trade_off(arrivals: DataFrame, lateness: DataFrame, policies: DataFrame) -> DataFrame:
     """Compute the exact late rate and wait for each bake time over the whole history.
 
     Args:
-        ledger: `resequencer__ledger`.
-        lateness: lateness_by_slice of it.
+        arrivals: plain arrivals.
+        lateness: lateness_by_slice of them.
         policies: `int_resequencer__policies`.
 
     Returns:
         One row per bake time and ruleset that can use a bake time, plus one per sequence class. The columns
         are `ruleset`, `bake_time_ms` and those of `policies.figures` after all deadlines have passed.
-        Messages that landed late are not counted.
+        Messages that landed late are not counted, and those that follow a restart are left out.
     """
     by_ruleset = lateness.groupBy("ruleset", "lateness_ms").agg(
         sf.sum("message_count").alias("message_count")
@@ -61,11 +61,10 @@ def trade_off(ledger: DataFrame, lateness: DataFrame, policies: DataFrame) -> Da
             for bake_time in of_all or bake_times_ms(late, _in_force_ms(rulesets[0]))
         ]
     # This is a project setting, so every row has the same value.
-    sequence_class = as_set[0]["sequence_class"] if as_set else None
-    has_come = sf.coalesce(sf.col("reason") != "after_clock", sf.lit(True))
-    worked_out = figures(
-        ledger.where(has_come), tried, None, sequence_class=sequence_class, landed_in_time=True
-    )
+    by_class = bool(as_set) and as_set[0]["sequence_class"] is not None
+    messages = arrivals.where(~sf.col("follows_restart")).withColumn("is_counted", ~sf.col("landed_late"))
+    names = sorted({*counted["ruleset"], *(row["ruleset"] for row in as_set)})
+    worked_out = figures(messages, tried, names, None, by_class=by_class)
     return worked_out.withColumn("bake_time_ms", sf.col("policy").cast("bigint")).drop("policy")
 
 
@@ -73,8 +72,8 @@ def advice(lateness: DataFrame, curve: DataFrame, policies: DataFrame) -> DataFr
     """Advise a bake time before every past slice, and for the next one.
 
     Args:
-        lateness: lateness_by_slice of a ledger.
-        curve: trade_off of it.
+        lateness: lateness_by_slice of some arrivals.
+        curve: trade_off of them.
         policies: `int_resequencer__policies`.
 
     Returns:

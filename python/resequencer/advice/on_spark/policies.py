@@ -1,4 +1,4 @@
-"""Replay the ledger's messages under other bake times or policies, on Spark."""
+"""Replay arrivals under other bake times or policies, on Spark."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from pyspark.sql import functions as sf
 
 from resequencer.advice.on_spark.columns import array, coded, remembered
 from resequencer.advice.on_spark.counts import PACKED, packed, summed
-from resequencer.advice.on_spark.lateness import arrived_messages, landed_late, tried_class
+from resequencer.advice.on_spark.of_ledger import arrived_messages, replay_columns
 from resequencer.advice.what_if import NEVER_US, Arrivals, Counter, Judged, Measure, Policy, Verdict, judge
 
 NamedPolicies = Mapping[str, Sequence[tuple[str, Policy]]]
@@ -21,29 +21,25 @@ NamedPolicies = Mapping[str, Sequence[tuple[str, Policy]]]
 
 
 def figures(
-    ledger: DataFrame,
+    messages: DataFrame,
     policies: NamedPolicies,
+    rulesets: Sequence[str],
     clock_us: int | None,
     *,
-    from_us: int | None = None,
-    sequence_class: str | None = None,
-    landed_in_time: bool = False,
+    by_class: bool = False,
 ) -> DataFrame:
-    """Compute exact figures for several policies in one pass over the ledger's messages.
+    """Compute exact figures for several policies in one pass over plain arrivals.
 
-    If `resequencer__retain` has deleted the beginning of a sequence, it starts at its first retained released
-    number. With `from_us`, a sequence continues from its state at that time, including its held messages.
-    Numbers up to the highest one released before then keep their actual verdicts.
+    If the beginning of a sequence has been deleted, it starts at its first retained released number.
 
     Args:
-        ledger: `resequencer__ledger`.
+        messages: the columns of _REPLAYED, and any of _OF_STRETCH. Messages whose `is_counted` is false take
+            part in the ordering, but not in the figures.
         policies: the policies per order group. Messages of other order groups are left out.
+        rulesets: the rulesets to count.
         clock_us: the clock, in microseconds since 1970. Messages due later are pending. None means after all
             deadlines.
-        from_us: messages that arrived before are not counted.
-        sequence_class: a SQL expression over the ledger's columns that gives a sequence's class.
-        landed_in_time: do not count messages that landed late (`landed_late`). They still take part in the
-            ordering. Cannot be combined with `from_us`.
+        by_class: add a row for each `sequence_class`.
 
     Returns:
         One row per policy and ruleset: `policy`, `ruleset`, `sequence_class` (null; each class adds a row,
@@ -54,37 +50,17 @@ def figures(
         the first arrival until nothing more is held, or the clock). The time from a sequence's first arrival
         to its last release gives `mean_completed_ms` and `p95_completed_ms`.
     """
-    session = ledger.sparkSession
-    class_of = sf.lit("") if sequence_class is None else tried_class(sequence_class)
-    messages = arrived_messages(ledger, stand_ins=True).select(
-        "ruleset",
-        class_of.alias("sequence_class"),
-        "order_group",
-        "sequence_id",
-        "number",
-        sf.unix_micros("effective_arrived_at").alias("arrival_us"),
-        "intake",
-        "place",
-        # Only equality matters, and a hash is cheaper to shuffle than the id.
-        sf.xxhash64("message_id").alias("message"),
-        sf.coalesce("is_last", sf.lit(False)).alias("is_last"),
-        sf.coalesce("sequence_total", sf.lit(0)).alias("total"),
-        sf.coalesce("release_position", sf.lit(0)).alias("release_position"),
-        "is_stand_in",
-        *((~landed_late()).alias(name) for name in (("is_counted",) if landed_in_time else ())),
-        *(() if from_us is None else (sf.unix_micros("settled_at").alias("settled_us"), _outcome())),
-    )
+    session = messages.sparkSession
     names = sorted({name for several in policies.values() for name, _ in several})
-    rulesets = sorted(row["ruleset"] for row in ledger.select("ruleset").distinct().dropna().collect())
-    asked_for = messages.where(sf.col("order_group").isin(list(policies)))
-    if from_us is not None:
-        asked_for = _from(asked_for, from_us)
-    by_class = asked_for.repartition("order_group", "sequence_id").mapInArrow(
+    asked_for = messages.where(sf.col("order_group").isin(list(policies))).select(
+        *_REPLAYED, *(name for name in _OF_STRETCH if name in messages.columns)
+    )
+    counted = asked_for.repartition("order_group", "sequence_id").mapInArrow(
         _counter(policies, names, rulesets, clock_us), PACKED
     )
-    of_all = by_class.withColumn("sequence_class", sf.lit(None).cast("string"))
+    of_all = counted.withColumn("sequence_class", sf.lit(None).cast("string"))
     return (
-        summed(of_all if sequence_class is None else _twice(by_class))
+        summed(_twice(counted) if by_class else of_all)
         .join(sf.broadcast(session.createDataFrame(_numbered(names), "policy int, name string")), "policy")
         .join(sf.broadcast(session.createDataFrame(_numbered(rulesets), "ruleset int, of string")), "ruleset")
         .withColumns({"policy": sf.col("name"), "ruleset": sf.col("of")})
@@ -144,7 +120,8 @@ def _twice(by_class: DataFrame) -> DataFrame:
 def what_if(ledger: DataFrame, policies: DataFrame) -> DataFrame:
     """Replay the ledger's messages under each policy, up to the newest run's clock.
 
-    If the policies name a period, later arrivals are ignored.
+    If the policies name a period, later arrivals are ignored. A sequence continues from its state at the
+    period's beginning. Numbers up to the highest one released before then keep their actual verdicts.
 
     Args:
         ledger: `resequencer__ledger`.
@@ -166,7 +143,12 @@ def what_if(ledger: DataFrame, policies: DataFrame) -> DataFrame:
     if to_us is not None:
         came = sf.unix_micros("effective_arrived_at") <= to_us
         asked_for = ledger.where(came | (sf.col("disposition") == "current"))
-    worked_out = figures(asked_for, tried, min(bounds, default=None), from_us=from_us)
+    messages = arrived_messages(asked_for, stand_ins=True).withColumns(replay_columns(None))
+    if from_us is not None:
+        settled_us = sf.unix_micros("settled_at").alias("settled_us")
+        messages = _from(messages.select(*_REPLAYED, settled_us, _outcome()), from_us)
+    rulesets = sorted(row["ruleset"] for row in asked_for.select("ruleset").distinct().dropna().collect())
+    worked_out = figures(messages, tried, rulesets, min(bounds, default=None))
     return worked_out.drop("sequence_class")
 
 
@@ -184,6 +166,20 @@ def policy(described: Row, **changed: Any) -> Policy:
     }
     return Policy(**fields | changed)
 
+
+_NUMERIC = (
+    "number",
+    "arrival_us",
+    "intake",
+    "place",
+    "message",
+    "is_last",
+    "total",
+    "release_position",
+    "is_stand_in",
+)
+_REPLAYED = ("ruleset", "sequence_class", "order_group", "sequence_id", *_NUMERIC)
+"""The columns of plain arrivals that every replay reads."""
 
 _OF_STRETCH = ("left_number", "has_left", "is_counted", "settled_us", "outcome")
 """The extra columns that are needed to replay only a period."""
@@ -222,25 +218,14 @@ def _columns(table: pa.Table, rulesets: Sequence[str]) -> tuple[dict[str, Any], 
 
     `ruleset` encodes both the ruleset and the class.
     """
-    names = (
-        "number",
-        "arrival_us",
-        "intake",
-        "place",
-        "message",
-        "is_last",
-        "total",
-        "release_position",
-        "is_stand_in",
-        *(name for name in _OF_STRETCH if name in table.column_names),
-    )
+    names = (*_NUMERIC, *(name for name in _OF_STRETCH if name in table.column_names))
     groups, group_names = coded(table, "order_group")
     sequences, sequence_names = coded(table, "sequence_id")
     of_ruleset, ruleset_names = coded(table, "ruleset")
     of_class, class_names = coded(table, "sequence_class")
     place_of = {name: place for place, name in enumerate(rulesets)}
     columns = {name: array(table, name) for name in names}
-    place = np.array([place_of[name] for name in ruleset_names], dtype=np.int64)[of_ruleset]
+    place = np.array([place_of.get(name, len(rulesets)) for name in ruleset_names], np.int64)[of_ruleset]
     if "is_counted" in columns:
         # Give uncounted messages a dummy ruleset, which the final join drops.
         place = np.where(columns["is_counted"], place, len(rulesets))

@@ -12,7 +12,7 @@ from pyspark.sql import functions as sf
 
 from resequencer.advice.history import Integers
 from resequencer.advice.on_spark.columns import array, coded, remembered
-from resequencer.advice.on_spark.lateness import ordered_messages
+from resequencer.advice.on_spark.of_ledger import ordered_messages
 from resequencer.advice.reordering import (
     THRESHOLD,
     buffer_frequencies,
