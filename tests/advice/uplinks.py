@@ -17,3 +17,16 @@ def uplinks() -> pd.DataFrame:
             uplink = json.loads(line)
             rows.append((f"{uplink['dev_eui']}/{uplink['devaddr']}", uplink["fcnt"], uplink["_timestamp"]))
     return pd.DataFrame(rows, columns=["sequence_id", "sequence_number", "arrived_ms"])
+
+
+def with_restarts(rows: pd.DataFrame) -> pd.DataFrame:
+    """The same receptions, but a third of the senders count from 1 again after half of their numbers.
+
+    These are the busiest senders. Many others have too few numbers to show a restart.
+    """
+    number, sender = rows["sequence_number"], rows["sequence_id"]
+    middle = number.groupby(sender).transform(lambda own: int(own.drop_duplicates().median()))
+    busiest = number.groupby(sender).nunique().nlargest(round(sender.nunique() / 3)).index
+    restarts = sender.isin(busiest) & (number > middle)
+    first = number.where(restarts).groupby(sender).transform("min")
+    return rows.assign(sequence_number=number.where(~restarts, number - first + 1).astype("int64"))

@@ -1,8 +1,9 @@
 """Find the arrivals that follow a probable restart of a sender's counter.
 
 Such an arrival looks as late as the counter was old, but no bake time is meant to wait for it.
-A *stretch* is the arrivals between two that raise the highest number of their sequence. After a restart, one
-stretch counts through the old numbers again. docs/advice.md lists what distinguishes it from a backlog.
+A *rise* is an arrival that raises the highest number of its sequence, and a *stretch* is the arrivals between
+two rises. After a restart, one stretch counts through the old numbers again. A backlog differs, because it
+fills one gap with new numbers. A resend differs, because it is fast.
 """
 
 from __future__ import annotations
@@ -14,32 +15,20 @@ import pandas as pd
 
 from resequencer.advice.history import Booleans, Floats, Integers
 
-FEWEST_RISES = 5
+FEWEST_RISES = 3
 """The highest number must have risen this often before, so that the counter has a usual pace."""
-FEWEST_REUSED, LEAST_REUSED_SHARE = 5, 0.25
-"""Numbers of the stretch that had arrived before it. The share is low, because the first count had losses."""
-FEWEST_BELOW = 10
-"""Numbers below all earlier ones. They are the evidence while the new count has not reached the old one."""
-MOST_SPEED_UP = 4
+FEWEST_NUMBERS = 3
+"""Different numbers in a stretch. Fewer are stray messages."""
+FEWEST_REUSED, FEWEST_REUSED_AMID_DISORDER = 2, 8
+"""Numbers of the stretch that had arrived before it. Where messages are often delayed, so are copies."""
+LEAST_REUSED_SHARE = 0.25
+"""Their share of the stretch. It is low, because the first count had losses."""
+FEWEST_UNUSED = 10
+"""New low numbers that no higher one has followed. They are the evidence until old numbers are reused."""
+MOST_SPEED_UP = 8
 """A stretch that counts more than this many times as fast as usual is a resend."""
 _MIXED_ARRIVALS = 10
 """Delayed messages of the old count can end a stretch, so a restart may lie this many arrivals before one."""
-
-
-@dataclass(frozen=True)
-class _Sorted:
-    """Arrivals in order of sequence and time."""
-
-    number: Integers
-    arrival_us: Integers
-    lowest: Integers
-    """The lowest number of the sequence so far."""
-    highest: Integers
-
-    def is_low(self, rows: slice) -> Booleans:
-        """Whether each number is below the middle of the numbers so far."""
-        middle = self.lowest[rows] / 2 + self.highest[rows] / 2
-        return np.asarray(self.number[rows] < middle, dtype=np.bool_)
 
 
 def follows_restart(sequence: Integers, number: Integers, arrival_us: Integers) -> Booleans:
@@ -54,75 +43,156 @@ def follows_restart(sequence: Integers, number: Integers, arrival_us: Integers) 
     flagged = np.zeros(len(order), dtype=np.bool_)
     if not len(order):
         return flagged
-    sequence, number, arrival_us = sequence[order], number[order], arrival_us[order]
-    by_sequence = pd.Series(number).groupby(sequence)
-    rows = _Sorted(number, arrival_us, by_sequence.cummin().to_numpy(), by_sequence.cummax().to_numpy())
-    is_first = np.append(True, sequence[1:] != sequence[:-1])
-    is_rise = is_first | np.append(True, rows.highest[1:] != rows.highest[:-1])
-    # A stretch is numbered by the rise before it.
-    rises, stretch = np.flatnonzero(is_rise), np.cumsum(is_rise) - 1
-    ends = np.append(rises[1:], len(order))
-    of_rise = np.cumsum(is_first[rises]) - 1
-    first_rise = np.flatnonzero(is_first[rises])[of_rise]
-    is_newest = np.append(is_first[rises][1:], True)
-
-    is_distinct, is_reused = _repeats(sequence, number, stretch)
-    is_below = number < rows.lowest[rises][stretch]
-    reused, below, within = (
-        np.bincount(stretch[which], minlength=len(rises))
-        for which in (is_reused, is_distinct & is_below, is_distinct & ~is_below)
-    )
-    reuses = (reused >= FEWEST_REUSED) & (reused >= LEAST_REUSED_SHARE * within)
-    has_pace = np.arange(len(rises)) - first_rise >= FEWEST_RISES
-    suspects = np.flatnonzero(has_pace & (reuses | (is_newest & (below >= FEWEST_BELOW))))
-    if not len(suspects):
-        return flagged
-
-    paces = np.append(np.nan, _paces_us(number[rises], arrival_us[rises]))
-    usual_us = pd.Series(np.where(is_first[rises], np.nan, paces)).groupby(of_rise).median().to_numpy()
-    for one in suspects:
-        rise, end = int(rises[one]), int(ends[one])
-        if _counts_again(rows, rise, end, usual_us[of_rise[one]]):
-            earliest = max(rise - _MIXED_ARRIVALS, int(rises[first_rise[one]]))
-            begin = earliest + int(np.argmax(rows.is_low(slice(earliest, end))))
+    rows = _Rows(sequence[order], number[order], arrival_us[order])
+    for stretch in rows.suspects():
+        if stretch.counts_up() and stretch.keeps_pace() and stretch.is_no_backlog():
             # The new count can still be out of order where it passes the old one.
-            last = int(ends[np.searchsorted(of_rise, of_rise[one], side="right") - 1])
-            flagged[order[begin:last]] |= number[begin:last] <= rows.highest[rise]
+            after = slice(stretch.restart(), stretch.sequence_end)
+            flagged[order[after]] |= rows.number[after] <= rows.highest[stretch.rise]
     return flagged
 
 
-def _repeats(sequence: Integers, number: Integers, stretch: Integers) -> tuple[Booleans, Booleans]:
-    """Flag the first arrival of each number in each stretch, and those that an earlier stretch had too."""
-    order = np.lexsort((stretch, number, sequence))
-    is_copy = np.append(False, (np.diff(sequence[order]) == 0) & (np.diff(number[order]) == 0))
-    is_later = np.append(True, np.diff(stretch[order]) != 0)
-    is_distinct, is_reused = np.empty_like(is_copy), np.empty_like(is_copy)
-    is_distinct[order], is_reused[order] = ~is_copy | is_later, is_copy & is_later
-    return is_distinct, is_reused
+class _Rows:
+    """Arrivals in order of sequence and time. Each attribute has one value per arrival."""
+
+    def __init__(self, sequence: Integers, number: Integers, arrival_us: Integers) -> None:
+        self.number, self.arrival_us = number, arrival_us
+        self.is_first = _changes(sequence)
+        by_sequence = pd.Series(number).groupby(sequence)
+        self.lowest, self.highest = by_sequence.cummin().to_numpy(), by_sequence.cummax().to_numpy()
+        self.is_low = number < self.lowest / 2 + self.highest / 2
+        """Whether the number is in the lower half of those so far."""
+        self.is_rise = self.is_first | _changes(self.highest)
+        self.stretch = np.cumsum(self.is_rise) - 1
+        by_number = np.lexsort((number, sequence))
+        is_new = _changes(sequence[by_number]) | _changes(number[by_number])
+        self.is_new, self.is_reused = np.empty_like(is_new), np.empty_like(is_new)
+        """Whether it is the first arrival of its number, or else the first one in a later stretch."""
+        self.is_new[by_number] = is_new
+        self.is_reused[by_number] = ~is_new & _changes(self.stretch[by_number])
+
+    def suspects(self) -> list[_Stretch]:
+        """The stretches that go far back, and are long enough to be judged."""
+        rises = np.flatnonzero(self.is_rise)
+        ends = np.append(rises[1:], len(self.number))
+        is_first = self.is_first[rises]
+        sequence = np.cumsum(is_first) - 1
+        firsts = np.flatnonzero(is_first)
+        rises_before = np.arange(len(rises)) - firsts[sequence]
+
+        def count(which: Booleans) -> Integers:
+            return np.bincount(self.stretch[which & ~self.is_rise], minlength=len(rises))
+
+        new, reused = count(self.is_new), count(self.is_reused)
+        is_suspect = (
+            (rises_before >= FEWEST_RISES) & (new + reused >= FEWEST_NUMBERS) & (count(self.is_low) > 0)
+        )
+        paces_us = np.append(np.nan, _paces_us(self.number[rises], self.arrival_us[rises]))
+        steps = np.append(0, np.diff(self.number[rises]))
+        facts = pd.DataFrame({"pace_us": paces_us, "is_step": steps == 1}, dtype=np.float64)
+        facts[is_first] = np.nan
+        usual_us = facts["pace_us"].groupby(sequence).median().to_numpy()
+        step_share = facts["is_step"].groupby(sequence).mean().to_numpy()
+        delayed_before = np.cumsum(new + reused) - new - reused
+        delayed_before -= delayed_before[firsts][sequence]
+        bounds = np.append(rises[firsts], len(self.number))
+        return [
+            _Stretch(
+                self,
+                rise=int(rises[one]),
+                end=int(ends[one]),
+                sequence_begin=int(bounds[sequence[one]]),
+                sequence_end=int(bounds[sequence[one] + 1]),
+                usual_pace_us=usual_us[sequence[one]],
+                is_counter=step_share[sequence[one]] >= 0.25,
+                was_in_order=delayed_before[one] * 20 <= rises_before[one],
+            )
+            for one in np.flatnonzero(is_suspect)
+        ]
+
+
+@dataclass(frozen=True)
+class _Stretch:
+    """The rows after `rise` and before `end`, with facts about their sequence."""
+
+    rows: _Rows
+    rise: int
+    end: int
+    sequence_begin: int
+    sequence_end: int
+    usual_pace_us: float
+    """The median time per number."""
+    is_counter: bool
+    """Whether its numbers often rise by 1, which times do not."""
+    was_in_order: bool
+    """Whether at most one in 20 of its earlier numbers was delayed."""
+
+    @property
+    def own(self) -> slice:
+        return slice(self.rise + 1, self.end)
+
+    def counts_up(self) -> bool:
+        """Shuffled messages fall as often as they rise, and jump through the whole range."""
+        steps = np.diff(self.rows.number[self.own]).astype(np.float64)
+        up, down = (steps > 0).sum(), (steps < 0).sum()
+        if up >= 4 * down:
+            return True
+        span = float(self.rows.highest[self.rise]) - float(self.rows.lowest[self.end - 1])
+        is_local = np.median(abs(steps[steps != 0])) <= span / 10
+        return bool((up >= 10 and up >= 2 * down) or (up >= 20 and is_local))
+
+    def keeps_pace(self) -> bool:
+        """Whether it counts about as slowly as the sender usually does."""
+        number, arrival_us = self.rows.number[self.own], self.rows.arrival_us[self.own]
+        paces = [_paces_us(number, arrival_us)]
+        # Reordering shortens the time between neighbours, so also measure the rises of the new count.
+        is_low = self.rows.is_low[self.own]
+        is_rise = _changes(np.maximum.accumulate(number[is_low]))
+        if is_rise.sum() > FEWEST_RISES:
+            paces.append(_paces_us(number[is_low][is_rise], arrival_us[is_low][is_rise]))
+        slowest_us = max((np.nanmedian(one) for one in paces if not np.isnan(one).all()), default=0)
+        return bool(slowest_us > 0 and slowest_us * MOST_SPEED_UP >= self.usual_pace_us)
+
+    def is_no_backlog(self) -> bool:
+        """Whether its numbers are other than the missing ones."""
+        rows, own = self.rows, self.own
+        new, reused = (rows.number[own][which[own]] for which in (rows.is_new, rows.is_reused))
+        lowest, highest = int(rows.lowest[self.rise]), int(rows.highest[self.rise])
+        below, is_newest = (new < lowest).sum(), self.end == self.sequence_end
+        fewest = FEWEST_REUSED if self.was_in_order else FEWEST_REUSED_AMID_DISORDER
+        if len(reused) >= max(fewest, LEAST_REUSED_SHARE * (len(reused) + len(new) - below)):
+            return True
+        if is_newest and below >= FEWEST_UNUSED:
+            return True
+        # The rest covers a first count that lost most of its numbers, so that few can be reused.
+        low, high = int(rows.number[own].min()), int(rows.number[own].max())
+        if not self.was_in_order or not len(new) or 10 * (low - lowest) > highest - lowest:
+            return False
+        before = slice(self.sequence_begin, self.rise + 1)
+        old = rows.number[before][rows.is_new[before]]
+        # A backlog skips the numbers that have arrived, and a restart does not.
+        met, hit = (int(((numbers > new.min()) & (numbers <= high)).sum()) for numbers in (old, reused))
+        if hit >= max(FEWEST_REUSED, met / 2):
+            return True
+        # A backlog begins where its gap does, and closes it. The sender then goes on above it.
+        if not self.is_counter or (low not in old and low - 1 in old):
+            return False
+        leaves_gaps = met > 0 and 2 * (met + len(new)) < high - low
+        begins_again = low == lowest and len(new) >= FEWEST_REUSED
+        return leaves_gaps or (is_newest and (begins_again or len(new) >= FEWEST_UNUSED))
+
+    def restart(self) -> int:
+        """The first row of the new count."""
+        earliest = max(self.rise - _MIXED_ARRIVALS, self.sequence_begin)
+        return earliest + int(np.argmax(self.rows.is_low[earliest : self.end]))
+
+
+def _changes(values: Integers) -> Booleans:
+    """Whether each value differs from the one before. The first one does."""
+    return np.append(True, values[1:] != values[:-1])
 
 
 def _paces_us(number: Integers, arrival_us: Integers) -> Floats:
     """The time per number between neighbouring arrivals. It is nan unless the number rises."""
     steps = np.diff(number).astype(np.float64)
     return np.asarray(np.diff(arrival_us) / np.where(steps > 0, steps, np.nan), dtype=np.float64)
-
-
-def _counts_again(rows: _Sorted, rise: int, end: int, usual_us: float) -> bool:
-    """Whether the stretch after the row `rise` goes far back, and counts up from there at the usual pace."""
-    own = slice(rise + 1, end)
-    number, arrival_us = rows.number[own], rows.arrival_us[own]
-    steps = np.diff(number).astype(np.float64)
-    if not rows.is_low(own).any() or not (steps > 0).any() or arrival_us[0] == arrival_us[-1]:
-        return False
-    # Shuffled copies fall as often as they rise, and jump through the whole range.
-    span = float(rows.highest[rise]) - float(rows.lowest[end - 1])
-    is_orderly = (steps > 0).sum() >= 2 * (steps < 0).sum() or np.median(abs(steps[steps != 0])) <= span / 10
-    if not is_orderly:
-        return False
-    # Copies and reordering shorten the gaps between neighbours, so compare rises with rises.
-    highest = np.maximum.accumulate(number)
-    is_rise = np.append(True, highest[1:] != highest[:-1])
-    paces = [_paces_us(number, arrival_us)]
-    if is_rise.sum() > FEWEST_RISES:
-        paces.append(_paces_us(number[is_rise], arrival_us[is_rise]))
-    return any(np.nanmedian(pace_us) * MOST_SPEED_UP >= usual_us for pace_us in paces)

@@ -1,0 +1,117 @@
+"""The advice for a model of `resequence`, on data frames with its stored columns."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+import yaml
+from pyspark.sql import DataFrame, SparkSession
+from tests.support.manual import blocks, read
+from tests.unit.ledger import Ledger
+from tests.unit.ledger import spark as spark
+
+from resequencer.advice.on_spark.lateness import lateness_by_ruleset
+from resequencer.advice.on_spark.of_ledger import ledger_arrivals
+from resequencer.advice.on_spark.of_model import model_advice, model_arrivals, model_tables
+
+STORED = (
+    "verdict string, reason string, release_position long, _number long, _arrived_us long, _start long, _run long,"
+    " _last_run string, _last_number long, _row_key string"
+)
+# Number, second, verdict and reason. 3 is 90 s late. After 20, the counter restarts, and fills the lost 7.
+ROWS = [
+    *((number, 60 * number, "released", None) for number in range(1, 21) if number not in (3, 7)),
+    (3, 330, "bypass", "late"),
+    *(
+        (number, 1200 + 60 * number, "bypass", "late" if number == 7 else "duplicate")
+        for number in range(1, 11)
+    ),
+]
+
+
+def stored(number: int, second: int, verdict: str, reason: str | None, run: int = 1) -> tuple[Any, ...]:
+    facts = json.dumps({"bake_us": 5_000_000, "clock_us": run * 2000_000_000})
+    return "a", verdict, reason, None, number, second * 1_000_000, 1, run, facts, None, f"{run}-A-{second}"
+
+
+def verdicts(spark: SparkSession, rows: list[tuple[Any, ...]], prefix: str = "") -> DataFrame:
+    columns = ", ".join(prefix + column.strip() for column in STORED.split(","))
+    return spark.createDataFrame(rows, f"order_id string, {columns}")
+
+
+def test_the_model_and_the_ledger_leave_out_the_same_rows(spark: SparkSession) -> None:
+    ledger = Ledger()
+    for row in ROWS:
+        ledger.add("a", *row)
+    ledger.add("a", 21, 2000, arrived=1900)
+    rows = [*(stored(*row) for row in ROWS), stored(21, 2000, "released", None, run=2)]
+    rows += [stored(30, 9000, "pending", "after_clock"), stored(40, 1, "failure", "invalid_key")]
+    of_model = model_arrivals(verdicts(spark, rows, "my_"), ["order_id"], "my_", "orders")
+    (found,) = lateness_by_ruleset(of_model).collect()
+    assert [found] == lateness_by_ruleset(ledger_arrivals(ledger.frame(spark))).collect()
+    assert (found["sample_size"], found["max_ms"], found["landed_late_count"]) == (19, 90_000, 1)
+    assert (found["restarted_sequences"], found["messages_after_restarts"]) == (1, 10)
+
+
+def test_the_model_in_the_manual_gives_the_public_columns(spark: SparkSession) -> None:
+    class Dbt:
+        def config(self, **_: Any) -> None: ...
+
+        def ref(self, name: str) -> DataFrame:
+            return {"ordered_events": verdicts(spark, [stored(*row) for row in ROWS])}[name]
+
+    names: dict[str, Any] = {}
+    exec(blocks(read("docs/advice.md"), "python")[0], names)
+    advice = names["model"](Dbt(), spark)
+    assert advice.dtypes == contract("resequencer__bake_time_advice")
+    (row,) = advice.collect()
+    assert (row["sample_size"], row["restarted_sequences"], row["exceeds_history"]) == (19, 1, False)
+
+
+def contract(model: str) -> list[tuple[str, str]]:
+    (described,) = yaml.safe_load(read(f"models/advice/{model}.yml"))["models"]
+    return [(column["name"], column["data_type"]) for column in described["columns"]]
+
+
+@pytest.mark.long(part="oracle")
+def test_an_empty_model_has_the_public_tables(spark: SparkSession) -> None:
+    tables = model_tables(verdicts(spark, []), None)
+    for name in filter(lambda name: name.startswith("resequencer__"), tables):
+        assert tables[name].dtypes == contract(name)
+    (row,) = tables["resequencer__bake_time_advice"].collect()
+    assert (row["basis"], row["advised_ms"], row["exceeds_history"]) == ("too_little_data", None, False)
+
+
+@pytest.mark.long(part="oracle")
+def test_advice_beyond_the_history_is_flagged(spark: SparkSession) -> None:
+    """Lateness has a heavy tail within 20 minutes, and the target needs a fitted one."""
+    rows = [
+        (
+            str(sender),
+            *stored(number, 0, "released", None)[1:5],
+            int(second * 1e6),
+            *stored(1, 0, "", None)[6:],
+        )
+        for sender in range(2000)
+        for late in [1000 / (1 + sender * 761 % 2000) ** 0.9]
+        for begin in [sender * 0.6 * (1 - late / 1200)]
+        for number, second in [(2, begin), (1, begin + late)]
+    ]
+    (row,) = model_advice(verdicts(spark, rows), "order_id", target_late_rate=0.0002).collect()
+    assert (row["basis"], row["exceeds_history"]) == ("fitted_tail", True)
+    assert row["advised_ms"] > 1_200_000
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ({"prefix": "my_"}, "no column my_verdict"),
+        ({"target_late_rate": 5}, "target_late_rate is 5"),
+        ({"late_cost": 20}, "wait_cost is None"),
+    ],
+)
+def test_a_wrong_argument_is_named(spark: SparkSession, arguments: dict[str, Any], message: str) -> None:
+    with pytest.raises(ValueError, match=message):
+        model_advice(verdicts(spark, []), "order_id", **arguments)
