@@ -145,11 +145,14 @@ def test_distribution_is_exact(spark: SparkSession) -> None:
         "p99_ms": 97.0,  # the 198th
         "max_ms": 99.0,
         "landed_late_count": 0,
+        "restarted_sequences": 0,
+        "messages_after_restarts": 0,
+        "history_ms": 99.0,
     }
     assert rows["calm"] == {
         "ruleset": "calm", "sequence_class": None, "sample_size": 2, "out_of_order_share": 0.0, "late_share": 0.0,
         "p50_ms": 0.0, "p90_ms": 0.0, "p95_ms": 0.0, "p99_ms": 0.0, "max_ms": 0.0,
-        "landed_late_count": 0,
+        "landed_late_count": 0, "restarted_sequences": 0, "messages_after_restarts": 0, "history_ms": 1000.0,
     }  # fmt: skip
 
 
