@@ -55,7 +55,6 @@ def test_real_uplinks_get_the_ledger_s_advice_also_with_restarts(project: Projec
     user.dbt("run")
     (real,) = user.rows("select * from {s}.advised_bake_time")
     (restarted,) = model_advice(spark.table(f"{user.schema}.restarted"), "order_id").collect()
-    print(real, restarted)
 
     for name, row in {"real": real, "restarted": restarted}.items():
         assert row.asDict() | {"ruleset": name, "order_group": name} == pytest.approx(
