@@ -56,9 +56,9 @@ def kept_rows(runs, run):
 @pytest.mark.parametrize(
     "models",
     [
-        {"number": "cte", "dlt": "table", "row_time": "table"},
+        {"dlt": "table"},
         pytest.param(
-            {"number": "table", "dlt": "cte", "row_time": "hook"} | dict.fromkeys(list(FORMS)[3:], "table"),
+            dict.fromkeys(FORMS, "table") | {"dlt": "cte", "number_text": "hook"},
             marks=pytest.mark.long(part="standalone"),
         ),
     ],
