@@ -910,3 +910,40 @@ def test_the_queries_know_every_table_and_class() -> None:
     assert set(report_tables._QUERIES) == set(MODELS)
     assert set(re.findall(r"(?:then|else) '(\w+)'", report_tables._QUERIES["completeness"])) == set(CLASSES)
     assert set(STATUSES) == {"open", "filled", "skipped", "stood_in"}
+
+
+@pytest.mark.parametrize(
+    ("model", "remedy"), [(None, "Set restart, or wrap_at"), ("orders", "Add a boot id")]
+)
+def test_the_headline_tells_of_restarts_and_of_advice_beyond_the_history(
+    model: str | None, remedy: str
+) -> None:
+    tables = only("advice", "asked")
+    assert tables.advice is not None
+    advice = tables.advice[tables.advice["ruleset"] == "orders"]
+
+    def headline(**columns: Any) -> str:
+        changed = replace(tables, advice=advice.assign(**columns), stuck=pd.DataFrame())
+        written = written_of(changed, replace(origin(), model=model))
+        return said_in(written[written.index("<main>") :].split("</section>")[0])
+
+    said = headline(restarted_sequences=2, messages_after_restarts=1804, exceeds_history=False)
+    assert said.startswith(" What to do Counters have probably restarted.")
+    assert f"1,804 messages of 2 sequences in orders. No bake time helps there. {remedy}" in said
+    assert "whole history" not in said
+    said = headline(restarted_sequences=0, messages_after_restarts=0, exceeds_history=True)
+    assert "longer than the whole history of orders" in said
+    assert "restart" not in said
+    stored_earlier = headline(messages_after_restarts=np.nan, exceeds_history=None)
+    assert stored_earlier.startswith(" What to do Set bake_time")
+
+
+def test_the_name_of_a_model_stays_text() -> None:
+    tables, name = only("advice", "asked", "batch"), "ticks & <quotes>"
+    assert tables.advice is not None
+    advice = tables.advice[tables.advice["ruleset"] == name].assign(
+        restarted_sequences=1, messages_after_restarts=9, exceeds_history=True
+    )
+    written = written_of(replace(tables, advice=advice, stuck=pd.DataFrame()), replace(origin(), model=name))
+    assert f"Set bake_time='390s' for model {name}" in said_in(written)
+    assert "<quotes>" not in written

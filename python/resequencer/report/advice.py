@@ -83,6 +83,37 @@ def advised(tables: Tables, origin: Origin) -> list[Advised]:
     return sorted(each, key=lambda one: list(Act).index(one.act))
 
 
+@dataclass(frozen=True)
+class Caveats:
+    """What the headline must say beside the advice."""
+
+    restarts: list[tuple[str, str]]
+    """Each ruleset whose advice leaves out messages after a probable restart, and how many in words."""
+    beyond_history: list[str]
+    """The rulesets whose advice is longer than their history."""
+
+
+def caveats(tables: Tables) -> Caveats:
+    """Find the caveats. Advice that an earlier release stored lacks their columns, and has none."""
+    rows = [] if tables.advice is None else tables.advice.sort_values("ruleset").to_dict("records")
+
+    def has(row: Mapping[Any, Any], column: str) -> bool:
+        return not pd.isna(row.get(column)) and bool(row[column])
+
+    return Caveats(
+        [
+            (
+                str(row["ruleset"]),
+                f"{several(int(row['messages_after_restarts']), 'message')}"
+                f" of {several(int(row['restarted_sequences']), 'sequence')}",
+            )
+            for row in rows
+            if has(row, "messages_after_restarts")
+        ],
+        [str(row["ruleset"]) for row in rows if has(row, "exceeds_history")],
+    )
+
+
 def aim(target_late_rate: Any, settings: Mapping[str, Any] | None) -> str:
     """Describe the goal of one ruleset's advice."""
     if settings is not None and not pd.isna(settings["late_cost"]):
@@ -105,12 +136,14 @@ def settings_yaml(acts: Sequence[Advised], origin: Origin) -> str | None:
     """Write the rulesets or subscriptions with the advised bake times as YAML to copy.
 
     If they are defined in the settings, all are included with all their fields, so that the text can replace
-    the old setting. Otherwise only those to change are included.
+    the old setting. Otherwise only those to change are included. For a user's model, it is the argument.
 
     Returns:
         None if nothing is to be changed, or if subscriptions come from a table or files.
     """
     changed = {one.ruleset: one for one in acts if one.act is Act.SET}
+    if origin.model is not None:
+        return f"bake_time='{changed[origin.model].setting}'" if changed else None
     subscriptions = origin.subscriptions
     written = origin.rulesets if subscriptions is None else subscriptions
     if not changed or subscriptions == []:

@@ -32,6 +32,13 @@ def _how_to_have(name: str, origin: Origin) -> str:
 
 def advice_note(tables: Tables, origin: Origin) -> str | None:
     """Explain why there is no advice at all."""
+    if origin.model is not None:
+        if tables.advice is not None:
+            return None
+        return (
+            "There is no advice, because it is computed in Python and this connection accepts only SQL. "
+            "Choose a bake time from the trade-off below, or use a target with `method: session`."
+        )
     if tables.is_nothing():
         return (
             "No batch has been committed yet, so there is nothing to advise. Run `resequencer run`, or "

@@ -9,9 +9,10 @@ import yaml
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup, escape
 
-from resequencer.report.advice import Act, advised, settings_yaml
-from resequencer.report.exhibits import FOLDED_FROM
+from resequencer.report.advice import Act, advised, caveats, settings_yaml
+from resequencer.report.exhibits import FOLDED_FROM, Exhibit
 from resequencer.report.notes import advice_note
+from resequencer.report.sections.attention import attention_section
 from resequencer.report.sections.baseline import baseline_section
 from resequencer.report.sections.figures import advice_figures
 from resequencer.report.sections.header import made_of
@@ -32,12 +33,16 @@ def page(tables: Tables, made_at: datetime, origin: Origin) -> str:
     """
     acts = advised(tables, origin)
     rulesets, others = ruleset_sections(tables, acts, origin)
-    settings = {f"resequencer__{name}": value for name, value in origin.settings.items()}
+    prefix = "resequencer__" if origin.model is None else ""
+    settings = {f"{prefix}{name}": value for name, value in origin.settings.items()}
     values = {
         "made_of": made_of(tables, made_at, origin),
         "settings": yaml.safe_dump(settings, sort_keys=False, width=100, allow_unicode=True)
         if settings
         else None,
+        "model": origin.model,
+        "caveats": caveats(tables),
+        "stuck_count": tables.stuck_count,
         "advice_note": advice_note(tables, origin),
         "acts": {act.value: [one for one in acts if one.act is act] for act in Act},
         "yaml": settings_yaml(acts, origin),
@@ -46,17 +51,23 @@ def page(tables: Tables, made_at: datetime, origin: Origin) -> str:
         "rulesets": rulesets,
         "others": others,
         "is_folded": len(rulesets) >= FOLDED_FROM,
-        "figures": advice_figures(tables),
-        "exhibits": []
-        if tables.is_nothing()
-        else [
-            runs_section(tables.runs, origin),
-            gaps_section(tables.missing_ranges, tables.bucket("missing_ranges"), origin),
-            completeness_section(tables.completeness, tables.least_complete, origin),
-            baseline_section(tables.baseline, origin),
-        ],
+        "figures": advice_figures(tables, origin),
+        "exhibits": _exhibits(tables, origin),
     }
     return _environment().get_template("report.html").render(values)
+
+
+def _exhibits(tables: Tables, origin: Origin) -> list[Exhibit]:
+    if tables.is_nothing():
+        return []
+    if tables.stuck is not None:
+        return [attention_section(tables.stuck, tables.stuck_count)]
+    return [
+        runs_section(tables.runs, origin),
+        gaps_section(tables.missing_ranges, tables.bucket("missing_ranges"), origin),
+        completeness_section(tables.completeness, tables.least_complete, origin),
+        baseline_section(tables.baseline, origin),
+    ]
 
 
 @cache

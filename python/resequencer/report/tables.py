@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
@@ -42,21 +42,20 @@ _SETTLED = "'released', 'bypass', 'failure', 'nohit'"
 # Messages by arrival time, without stand-ins. Held messages are copied into every batch, so only the newest
 # batch's copies count.
 _MESSAGES = f"""
-        with messages as (
-            select
-                coalesce(ruleset, '') as ruleset,
-                disposition,
-                coalesce(reason, '') as reason,
-                unix_micros(coalesce(effective_arrived_at, settled_at)) as at_us
-            from {{relation}}
-            where
-                (disposition in ({_SETTLED}) and not coalesce(is_stand_in, false))
-                or (
-                    disposition = 'pending'
-                    and batch_group = (select max(batch_group) from {{relation}} where disposition = 'batch')
-                )
-        ),
+    select
+        coalesce(ruleset, '') as ruleset,
+        disposition,
+        coalesce(reason, '') as reason,
+        unix_micros(coalesce(effective_arrived_at, settled_at)) as at_us
+    from {{relation}}
+    where
+        (disposition in ({_SETTLED}) and not coalesce(is_stand_in, false))
+        or (
+            disposition = 'pending'
+            and batch_group = (select max(batch_group) from {{relation}} where disposition = 'batch')
+        )
 """
+_CLOCK = "select unix_micros(max(batch.last_clock)) as clock_us from {relation} where disposition = 'current'"
 
 _QUERIES = {
     "advice": "select * from {relation}",
@@ -91,8 +90,9 @@ _QUERIES = {
         from {relation}
         where advised_ms is not null
     """,
-    "outcomes": f"""
-        {_MESSAGES}
+    "outcomes": """
+        with messages as ({messages}),
+
         placed as (
             select
                 ruleset,
@@ -100,13 +100,13 @@ _QUERIES = {
                 reason,
                 case
                     when at_us is null then 'not_known'
-                    when at_us > {{clock_us}} then 'after_clock'
-                    when at_us between {{oldest_us}} and {{newest_us}} then 'shown'
+                    when at_us > {clock_us} then 'after_clock'
+                    when at_us between {oldest_us} and {newest_us} then 'shown'
                     else 'far'
                 end as time,
                 case
-                    when at_us between {{oldest_us}} and {{newest_us}}
-                        then cast(floor((at_us - {{begin_us}}) / {{bucket_us}}) as bigint)
+                    when at_us between {oldest_us} and {newest_us}
+                        then cast(floor((at_us - {begin_us}) / {bucket_us}) as bigint)
                 end as place
             from messages
         )
@@ -116,7 +116,7 @@ _QUERIES = {
             disposition,
             reason,
             time,
-            place * {{bucket_us}} + {{begin_us}} as bucket_start,
+            place * {bucket_us} + {begin_us} as bucket_start,
             count(*) as message_count
         from placed
         group by ruleset, disposition, reason, time, place
@@ -189,11 +189,9 @@ _QUERIES = {
 # _NEAR_US, whichever is larger.
 _SPANS = {
     "outcomes": f"""
-        {_MESSAGES}
-        clocks as (
-            select unix_micros(max(batch.last_clock)) as clock_us from {{relation}}
-            where disposition = 'current'
-        ),
+        with messages as ({{messages}}),
+
+        clocks as ({{clock}}),
 
         nearly_all as (
             select percentile_approx(at_us, 0.001) as low_us, percentile_approx(at_us, 0.999) as high_us
@@ -265,6 +263,10 @@ class Tables:
     """The period between the bucket_start values of each table. The default is a day."""
     advised_at: pd.Timestamp | None = None
     """When the advice was computed (UTC), or None if unknown."""
+    stuck: pd.DataFrame | None = None
+    """Only of a user's model: the rows of `Verdicts.needing_attention`."""
+    stuck_count: int = 0
+    """How many sequences need attention. `stuck` may have fewer."""
 
     def not_built(self) -> list[str]:
         """The distinct models whose sections are missing."""
@@ -302,6 +304,8 @@ class Origin:
     """Variables of the project that are set, by name, without `resequencer__`."""
     is_of_run: bool = False
     """Whether the report made its own run with advice. Otherwise it shows the existing tables."""
+    model: str | None = None
+    """The user's model that is shown instead of the ledger. `settings` are then the arguments of its call."""
 
     @property
     def rulesets(self) -> list[dict[str, Any]]:
@@ -363,22 +367,19 @@ def read(relations: Mapping[str, str], session: Any) -> Tables:
     """
     frames: dict[str, pd.DataFrame | None] = dict.fromkeys(_QUERIES)
     buckets: dict[str, timedelta] = {}
-    for name, query in _QUERIES.items():
+    for name in _QUERIES:
         if MODELS[name] not in relations:
             continue
-        values: dict[str, Any] = {"relation": relations[MODELS[name]], "begin_us": _MONDAY_US}
+        relation = relations[MODELS[name]]
+        frames[name], bucket = read_table(
+            name,
+            lambda query: session.sql(query).toPandas(),
+            relation=relation,
+            messages=_MESSAGES.format(relation=relation),
+            clock=_CLOCK.format(relation=relation),
+        )
         if name in _SPANS:
-            span = session.sql(_SPANS[name].format(**values)).toPandas()
-            oldest_us, newest_us = span["oldest_us"].iloc[0], span["newest_us"].iloc[0]
-            buckets[name] = bucket_of(oldest_us, newest_us)
-            values["bucket_us"] = buckets[name] // timedelta(microseconds=1)
-            for bound, moment in span.iloc[0].items():
-                values[str(bound)] = "null" if pd.isna(moment) else int(moment)
-        frame = session.sql(query.format(**values)).toPandas()
-        # Times are read as numbers, because timestamps would be converted to the session's time zone.
-        for column in {"slice_start", "bucket_start", "clock"} & set(frame.columns):
-            frame[column] = pd.to_datetime(frame[column], unit="us")
-        frames[name] = frame
+            buckets[name] = bucket
     if frames["runs"] is not None:
         commits = session.sql(_COMMITS.format(relation=relations[MODELS["runs"]]))
         moments = commits.selectExpr("unix_micros(timestamp) as ended_us", "userMetadata as stamp").toPandas()
@@ -389,6 +390,29 @@ def read(relations: Mapping[str, str], session: Any) -> Tables:
         moments = newest.selectExpr("unix_micros(timestamp) as made_us").toPandas()
         advised_at = pd.Timestamp(moments["made_us"].iloc[0], unit="us")
     return Tables(**frames, buckets=buckets, advised_at=advised_at)
+
+
+def read_table(name: str, run: Callable[[str], pd.DataFrame], **sql: str) -> tuple[pd.DataFrame, timedelta]:
+    """Read one of the `Tables`, and return it with the period of its buckets.
+
+    Args:
+        name: the table.
+        run: gives the result of a query.
+        sql: the `relation`. For `outcomes` instead the queries `messages` and `clock`.
+    """
+    values: dict[str, Any] = {**sql, "begin_us": _MONDAY_US}
+    bucket = timedelta(days=1)
+    if name in _SPANS:
+        span = run(_SPANS[name].format(**values))
+        bucket = bucket_of(span["oldest_us"].iloc[0], span["newest_us"].iloc[0])
+        values["bucket_us"] = bucket // timedelta(microseconds=1)
+        for bound, moment in span.iloc[0].items():
+            values[str(bound)] = "null" if pd.isna(moment) else int(moment)
+    frame = run(_QUERIES[name].format(**values))
+    # Times are read as numbers, because timestamps would be converted to the session's time zone.
+    for column in {"slice_start", "bucket_start", "clock"} & set(frame.columns):
+        frame[column] = pd.to_datetime(frame[column], unit="us")
+    return frame, bucket
 
 
 def with_times(runs: pd.DataFrame, commits: pd.DataFrame) -> pd.DataFrame:

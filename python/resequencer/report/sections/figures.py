@@ -7,11 +7,11 @@ from typing import Any
 
 from resequencer.report.advice import aim, in_force_ms
 from resequencer.report.exhibits import Table, table_of
-from resequencer.report.tables import Tables
+from resequencer.report.tables import Origin, Tables
 from resequencer.report.words import between, count, duration, percent, spaced
 
 
-def advice_figures(tables: Tables) -> Table | None:
+def advice_figures(tables: Tables, origin: Origin) -> Table | None:
     """The table of advice figures, or None if there is no advice."""
     if tables.advice is None or not len(tables.advice):
         return None
@@ -29,10 +29,10 @@ def advice_figures(tables: Tables) -> Table | None:
         ],
     ).sort_values("ruleset")
     return table_of(
-        "Advice for each ruleset",
+        "Advice for each ruleset" if origin.model is None else "Advice for the model",
         frame,
         [
-            ("ruleset", "ruleset", None),
+            ("ruleset", "ruleset" if origin.model is None else "model", None),
             ("advised_ms", "advised", duration),
             ("range", "range", None),
             ("set_to", "set now", str),

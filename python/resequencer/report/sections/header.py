@@ -16,6 +16,9 @@ def made_of(tables: Tables, made_at: datetime, origin: Origin) -> list[str]:
     if tables.batch is None or not len(tables.batch):
         return [f"Made {text(made_at)} from {place}. No batch has been committed yet."]
     batch, written_at = tables.batch.iloc[0], tables.written_at()
+    if origin.model is not None:
+        of_run = f"run {batch['number']} (clock {text(batch['clock'])}) of model {origin.model}"
+        return [f"Made {text(made_at)} from {of_run} in {place}."]
     of_batch = f"batch {batch['number']} (clock {text(batch['clock'])})"
     said = [f"Made {text(made_at)} from {of_batch} in {place}."]
     if written_at is None:

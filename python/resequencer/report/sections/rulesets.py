@@ -61,9 +61,14 @@ def _of_ruleset(tables: Tables, ruleset: str, origin: Origin) -> list[Exhibit]:
     row = None if advice is None or not len(advice) else advice.iloc[0]
     settings = None if asked is None or not len(asked) else asked.iloc[0].to_dict()
     now_ms = in_force_ms(settings)
-    return [
+    of_curve = [
         trade_off_section(curve, row, now_ms, ruleset, origin),
         *choices_section(curve, row, now_ms, ruleset),
+    ]
+    if origin.model is not None and advice is None:
+        return of_curve
+    return [
+        *of_curve,
         lateness_section(late, ruleset, origin),
         backtest_section(tested, row, now_ms, ruleset, origin),
     ]
