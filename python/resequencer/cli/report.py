@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+import argparse
 import sys
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from resequencer.cli.arguments import DbtParser
+from resequencer.cli.arguments import CommandError, DbtParser
 from resequencer.cli.delegating import add_server_option, run_in_server
 from resequencer.cli.invoking import common_arguments, told_failure, with_variables
+from resequencer.cli.model import add_model_option, is_about_model, opened_model
 from resequencer.cli.progress import Progress
 from resequencer.cli.project import prepare_project
+from resequencer.cli.show import cell_text
 from resequencer.package import manual_page
 
 OUTPUT = Path("target/report.html")
@@ -24,6 +27,10 @@ NOTHING_BUILT = (
 NOTHING_THERE = (
     "The lake has none of the tables that the report needs, so the page is empty. Run the command "
     "without --no-run to build them."
+)
+ONLY_SQL = (
+    "This connection accepts only SQL, so the page has the trade-off but no advice. The advice needs a "
+    "target with method: session."
 )
 
 PREFIX = "resequencer__"
@@ -59,17 +66,20 @@ def settings_of(variables: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Run dbt with advice, and write the HTML report."""
+    """Run dbt with advice, and write the HTML report. With --model, only read that model."""
     parser = DbtParser("resequencer report", main.__doc__, "resequencer report --output advice.html")
     parser.add_argument("--output", type=Path, default=OUTPUT, help=f"file to write (default: {OUTPUT})")
     parser.add_argument(
         "--no-run", action="store_true", help="use the existing tables instead of running dbt"
     )
     parser.add_argument("--verbose", action="store_true", help="print dbt's own log")
+    add_model_option(parser)
     add_server_option(parser)
     given, for_dbt = parser.split(arguments)
     if (code := run_in_server(["report", *arguments], given, for_dbt)) is not None:
         return code
+    if is_about_model(given, for_dbt):
+        return _report_model(given, for_dbt)
     prepare_project(for_dbt)
     progress = Progress()
     progress.say("Reading the project")
@@ -114,9 +124,7 @@ def main(arguments: Sequence[str]) -> int:
         settings=settings_of({**config.vars.vars, **config.cli_vars}),
         is_of_run=not given.no_run,
     )
-    written = page(tables, datetime.now(tz=UTC), origin)
-    given.output.parent.mkdir(parents=True, exist_ok=True)
-    given.output.write_text(written, encoding="utf-8")
+    _write(given.output, page(tables, datetime.now(tz=UTC), origin))
     if tables.is_nothing():
         print(f"\n{NOTHING_THERE}")
     elif left_out := tables.not_built():
@@ -125,3 +133,29 @@ def main(arguments: Sequence[str]) -> int:
         print(f"See {manual_page('advice')} for the settings that they need.")
     print(f"\nOpen this file in a browser: {given.output}")
     return 0
+
+
+def _report_model(given: argparse.Namespace, for_dbt: Sequence[str]) -> int:
+    progress = Progress()
+    if given.model is not None:
+        progress.say("Reading the project")
+    with opened_model(given.model, for_dbt) as model:
+        from resequencer.report.of_model import origin_of, read_model, session_of
+        from resequencer.report.page import page
+
+        session = session_of(model)
+        progress.say("Computing the trade-off" if session is None else "Computing the advice")
+        tables = read_model(model, session)
+    if tables.is_nothing():
+        raise CommandError(f"{cell_text(model.name)} has no rows yet, so there is nothing to report.")
+    progress.say("Writing the report")
+    _write(given.output, page(tables, datetime.now(tz=UTC), origin_of(model)))
+    if session is None:
+        print(f"\n{ONLY_SQL}")
+    print(f"\nOpen this file in a browser: {given.output}")
+    return 0
+
+
+def _write(output: Path, written: str) -> None:
+    output.parent.mkdir(parents=True, exist_ok=True)
+    output.write_text(written, encoding="utf-8")

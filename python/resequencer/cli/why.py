@@ -1,4 +1,4 @@
-"""`resequencer why`: prints the output of the macro `why`, and writes nothing."""
+"""`resequencer why`: prints the output of the macro `why` or `explain_message`, and writes nothing."""
 
 from __future__ import annotations
 
@@ -11,20 +11,30 @@ from io import StringIO
 
 from resequencer.cli.arguments import DbtParser
 from resequencer.cli.delegating import add_server_option, run_in_server
-from resequencer.cli.invoking import as_argument, exit_code, reject_usage_error
+from resequencer.cli.invoking import as_argument, common_arguments, exit_code, reject_usage_error
+from resequencer.cli.model import add_model_option, is_about_model, model_node
 from resequencer.cli.project import prepare_project
 
 # The macro's own error, between dbt's heading and the macro stack.
-_REFUSAL = re.compile(r"Compilation Error in macro why [^\n]*\n(.*?)(?:\n\s*> in macro|\Z)", re.DOTALL)
+_REFUSAL = re.compile(r"Compilation Error in macro \w+ [^\n]*\n(.*?)(?:\n\s*> in macro|\Z)", re.DOTALL)
 
 
 def _parse(arguments: Sequence[str]) -> tuple[argparse.Namespace, list[str]]:
     parser = DbtParser("resequencer why", main.__doc__, "resequencer why order-7-3", allow_abbrev=True)
-    parser.add_argument("message_id", metavar="message", help="the message's id")
+    parser.add_argument(
+        "message_id", metavar="message", help="the message's id; with --model, its number or sort key"
+    )
     parser.add_argument("--ruleset", help="the ruleset, if several messages have this id")
-    parser.add_argument("--sequence", help="the sequence, if several messages have this id")
+    parser.add_argument(
+        "--sequence",
+        action="append",
+        help="the sequence, if several messages have this id; with --model, once for each of its columns",
+    )
+    add_model_option(parser)
     add_server_option(parser)
     given, for_dbt = parser.split(arguments)
+    if given.model is not None and given.ruleset is not None:
+        parser.error("a model has no rulesets, so leave out --ruleset")
     if not given.message_id:
         parser.error("give a message id, such as order-7-3")
     return given, for_dbt
@@ -33,8 +43,18 @@ def _parse(arguments: Sequence[str]) -> tuple[argparse.Namespace, list[str]]:
 def operation_of(arguments: Sequence[str]) -> list[str]:
     """Translate this command's arguments into dbt arguments. Raises SystemExit without a message id."""
     given, for_dbt = _parse(arguments)
-    asked = {name: value for name, value in vars(given).items() if isinstance(value, str)}
-    return ["--quiet", "run-operation", "why", "--args", as_argument(asked), *for_dbt]
+    values = given.sequence or [None]
+    if given.model is None:
+        macro, asked = (
+            "why",
+            {"message_id": given.message_id, "ruleset": given.ruleset, "sequence": values[-1]},
+        )
+    else:
+        sequence = values if len(values) > 1 else values[0]
+        macro = "resequencer.explain_message"
+        asked = {"model": given.model, "sequence": sequence, "number": given.message_id}
+    asked = {name: value for name, value in asked.items() if value is not None}
+    return ["--quiet", "run-operation", macro, "--args", as_argument(asked), *for_dbt]
 
 
 def refusal_in(output: str) -> str | None:
@@ -45,15 +65,19 @@ def refusal_in(output: str) -> str | None:
 
 def main(arguments: Sequence[str]) -> int:
     """Explain where one message is, and why."""
-    if (code := run_in_server(["why", *arguments], *_parse(arguments))) is not None:
+    given, for_dbt = _parse(arguments)
+    if (code := run_in_server(["why", *arguments], given, for_dbt)) is not None:
         return code
+    manifest = None
+    if is_about_model(given, for_dbt):
+        manifest, _ = model_node(given.model, common_arguments(for_dbt))
     operation = operation_of(arguments)
     prepare_project(operation)
     # Import dbt late. It takes seconds, which would delay the messages above.
     from dbt.cli.main import dbtRunner
 
     with redirect_stdout(StringIO()) as printed:
-        done = dbtRunner().invoke(operation)
+        done = dbtRunner(manifest).invoke(operation)
     reject_usage_error(done)
     if refusal := None if done.success else refusal_in(printed.getvalue()):
         print(f"resequencer why: {refusal}", file=sys.stderr)
