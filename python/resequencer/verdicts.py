@@ -56,7 +56,8 @@ class Verdicts:
 
     def sql_of(self, macro: str) -> str:
         """The query that a macro such as `status_of_verdicts` gives for this model."""
-        return str(self.macro(macro, relation=self.relation, sequence=self.sequence, prefix=self.prefix))
+        given = {"sequence": self.sequence, "prefix": self.prefix, "sort_key": self.arguments.get("sort_key")}
+        return str(self.macro(macro, relation=self.relation, **given))
 
     def rows(self, query: str) -> list[dict[str, Any]]:
         """Run a query with a small result. Its times become ISO texts, and its order is lost."""

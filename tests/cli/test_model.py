@@ -78,7 +78,7 @@ def command(user, monkeypatch, capsys):
 
 
 def page_text():
-    written = Path("target/report.html").read_text().split("</style>")[1]
+    written = Path("target/report.html").read_text().split("<body>")[1].split("<script>")[0]
     return " ".join(html.unescape(re.sub("<[^>]+>", " ", written)).split())
 
 
@@ -114,7 +114,10 @@ def test_why_explains_a_message_of_a_model(command):
     asked = ["why", "--model", "ordered", "--sequence", "7", "--sequence", "007"]
     code, text, _ = command(*asked, "3")
     assert code == 0
-    assert "waiting_for_predecessor" in text
+    assert text.startswith("Number 3 of 7, 007 is pending: waiting_for_predecessor.")
+    code, text, errors = command(*asked, "9")
+    assert (code, text, errors.count("\n")) == (1, "", 1)
+    assert "ordered has no row with number 9" in errors
 
 
 def test_the_report_of_a_model(command, user):
@@ -149,14 +152,16 @@ def test_a_connection_without_python_gets_the_trade_off(command, monkeypatch):
 
 
 @pytest.mark.long(part="targets")
-def test_a_model_with_a_sort_key_and_no_sequence(command, user):
+def test_a_model_with_a_sort_key_and_no_sequence(command, user, monkeypatch):
     user.dbt("run", "--select", "by_time", "--empty")
     code, _, errors = command("report", "--model", "by_time")
     assert (code, "has no rows yet" in errors) == (2, True)
     assert json.loads(command("status", "--model", "by_time", "--json")[1])["last_run"] is None
 
     user.dbt("run", "--select", "by_time")
-    status = json.loads(command("status", "--model", "by_time", "--json")[1])
+    code, text, errors = command("status", "--model", "by_time", "--json")
+    assert code == 0, errors
+    status = json.loads(text)
     assert (status["held_by_reason"], status["open_gaps"]) == ({"baking": len(arrivals())}, None)
     assert (status["oldest_wait"]["sequence"], status["oldest_wait"]["number"]) == (
         [],
@@ -165,6 +170,9 @@ def test_a_model_with_a_sort_key_and_no_sequence(command, user):
     assert command("report", "--model", "by_time")[0] == 0
     assert "all rows" in page_text()
     assert "baking" in command("why", "--model", "by_time", "1970-01-01T00:03:20Z")[1]
+    monkeypatch.setattr(of_model, "session_of", lambda model: None)
+    assert command("report", "--model", "by_time")[0] == 0
+    assert "Trade-off of by_time" in page_text()
 
 
 @pytest.mark.long(part="targets")
