@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pandas as pd
 from pyspark.sql import SparkSession
 
@@ -37,7 +39,7 @@ def read_model(model: Verdicts, session: SparkSession | None) -> Tables:
         session: the Spark session, or None if the connection accepts only SQL. There is then no advice, and
             the trade-off comes from the macro `bake_time_trade_off`.
     """
-    frames: dict[str, pd.DataFrame | None] = dict.fromkeys(MODELS)
+    frames: dict[str, Any] = dict.fromkeys(MODELS)
     run = model.newest_run()
     if run is None:
         return Tables(**frames)

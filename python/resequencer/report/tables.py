@@ -365,7 +365,7 @@ def read(relations: Mapping[str, str], session: Any) -> Tables:
             `resequencer__throughput`, and so are models that --select leaves out.
         session: the Spark session.
     """
-    frames: dict[str, pd.DataFrame | None] = dict.fromkeys(_QUERIES)
+    frames: dict[str, Any] = dict.fromkeys(_QUERIES)
     buckets: dict[str, timedelta] = {}
     for name in _QUERIES:
         if MODELS[name] not in relations:
