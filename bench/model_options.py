@@ -1,4 +1,4 @@
-"""The cost of a sort key, and of the trade-off over a stored model."""
+"""The cost of a sort key, and of the trade-off and the report over a stored model."""
 
 from __future__ import annotations
 
@@ -6,9 +6,10 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from bench.arrivals import BAKE_TIME
-from bench.lake import Lake
+from bench.lake import Lake, seconds
 from bench.macro import model_seconds, user_project
 from bench.measures import Measure, arrivals_table, in_pairs
+from resequencer.cli import report
 
 _MODEL = """
 {{ config(materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='_row_key', partition_by='verdict') }}
@@ -44,11 +45,24 @@ def sort_key(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
 
 
 def trade_off(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
-    """trade-off: three bake times over a stored model, and over one with a tenth of its rows."""
-    sides = []
+    """trade-off, model-report: both over a stored model, and over one with a tenth of its rows."""
+    trade_offs, reports = [], []
     for size in (count, count // 10):
-        first_build(lake, f"stored_{size}", size)()
-        project = user_project(lake.home / f"trade_off_{size}", _TRADE_OFF % f"stored_{size}")
-        sides.append(partial(model_seconds, lake, project))
-    pairs = in_pairs(sides[0], sides[1], rounds)
-    yield Measure("trade-off", f"three bake times over {count:,} rows", f"over {count // 10:,}", pairs)
+        name = f"stored_{size}"
+        first_build(lake, name, size)()
+        project = user_project(lake.home / f"trade_off_{size}", _TRADE_OFF % name)
+        trade_offs.append(partial(model_seconds, lake, project))
+        reports.append(partial(seconds, partial(_report, lake, name)))
+
+    smaller = f"over {count // 10:,}"
+    pairs = in_pairs(trade_offs[0], trade_offs[1], rounds)
+    yield Measure("trade-off", f"three bake times over {count:,} rows", smaller, pairs)
+    yield Measure(
+        "model-report", f"the report over {count:,} rows", smaller, in_pairs(reports[0], reports[1], 1)
+    )
+
+
+def _report(lake: Lake, name: str) -> None:
+    folders = ["--project-dir", str(lake.home / name), "--profiles-dir", str(lake.profiles)]
+    if report.main(["--model", name, "--output", str(lake.home / "report.html"), *folders]):
+        raise SystemExit("The report has failed.")

@@ -50,13 +50,6 @@ class Verdicts:
         """The stored name of each added column."""
         return dict(self.macro("verdict_names", prefix=self.prefix, is_sorted=True))
 
-    @cached_property
-    def _with_prefixed_key(self) -> Any:
-        # A model with a prefix may still merge by `_row_key`. Outside a model, the macros do not notice that.
-        key = self.macro("stored_row_key", table=self.relation, names=self.columns)
-        wanted = self.columns["row_key"]
-        return self.relation if key == wanted else f"(select *, {key} as {wanted} from {self.relation})"
-
     def macro(self, name: str, **arguments: Any) -> Any:
         """Call a macro of the package."""
         return self.adapter.execute_macro(name, project="resequencer", kwargs=arguments)
@@ -64,7 +57,7 @@ class Verdicts:
     def sql_of(self, macro: str) -> str:
         """The query that a macro such as `status_of_verdicts` gives for this model."""
         given = {"sequence": self.sequence, "prefix": self.prefix, "sort_key": self.arguments.get("sort_key")}
-        return str(self.macro(macro, relation=self._with_prefixed_key, **given))
+        return str(self.macro(macro, relation=self.relation, **given))
 
     def rows(self, query: str) -> list[dict[str, Any]]:
         """Run a query with a small result. Its times become ISO texts, and its order is lost."""

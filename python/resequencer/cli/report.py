@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import re
 import sys
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
@@ -28,6 +29,8 @@ NOTHING_THERE = (
     "The lake has none of the tables that the report needs, so the page is empty. Run the command "
     "without --no-run to build them."
 )
+# dbt takes --model for --select, and a report of the ledger passes such a selection on.
+_SELECTOR = re.compile(r"resequencer__|[+:*@,/ ]")
 ONLY_SQL = (
     "This connection accepts only SQL, so the page has the trade-off but no advice. The advice needs a "
     "target with method: session."
@@ -78,6 +81,8 @@ def main(arguments: Sequence[str]) -> int:
     given, for_dbt = parser.split(arguments)
     if (code := run_in_server(["report", *arguments], given, for_dbt)) is not None:
         return code
+    if given.model is not None and _SELECTOR.search(given.model):
+        given.model, for_dbt = None, [*for_dbt, "--select", given.model]
     if is_about_model(given, for_dbt):
         return _report_model(given, for_dbt)
     prepare_project(for_dbt)

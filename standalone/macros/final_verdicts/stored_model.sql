@@ -5,7 +5,8 @@
         The model behind a relation, as a rule with_input_types. It has these further entries:
           names     its verdict_names
           columns   its known_columns
-          row_key   the name of its key
+          row_key   the name of its key. A model with a prefix may still merge by `_row_key`
+          arguments those of its call, if the relation is a model of this project
           sort_key  SQL for its sort key, or none
           number    SQL for a row's number. It stops a query that takes a sort key for a number
     -#}
@@ -25,9 +26,11 @@
             ), {{ names.number }})
     {%- endset -%}
     {%- set rule = resequencer.with_input_types({'sequence': sequence, 'end': end, 'tiebreak': [], 'clock': {}}, relation, columns) -%}
+    {%- set own = resequencer._config_behind(relation) -%}
+    {%- set lacks_prefix = names.row_key not in columns if columns else own.get('unique_key') in ['_row_key', ['_row_key']] -%}
     {%- do return(dict(
         rule, names=names, columns=columns, sort_key=sort_key, number=names.number if columns or sort_key else checked_number,
-        row_key='_row_key' if columns and names.row_key not in columns else names.row_key
+        row_key='_row_key' if lacks_prefix else names.row_key, arguments=own.get('meta', {}).get('resequencer_arguments', {})
     )) -%}
 {%- endmacro %}
 
@@ -39,10 +42,10 @@
     {%- do return({'table': node.relation_name, 'arguments': arguments}) -%}
 {%- endmacro %}
 
-{% macro arguments_behind(relation) -%}
-    {#- The arguments of the call in the model that a relation names, or {}. -#}
-    {%- for node in (graph.nodes.values() if execute else []) if node.relation_name == relation | string -%}
-        {%- do return(node.config.meta.get('resequencer_arguments') or {}) -%}
+{% macro _config_behind(relation) -%}
+    {#- The config of the model that a relation names, or {}. -#}
+    {%- for node in (graph.get('nodes', {}).values() if execute else []) if node.relation_name == relation | string -%}
+        {%- do return(node.config) -%}
     {%- endfor -%}
     {%- do return({}) -%}
 {%- endmacro %}

@@ -22,7 +22,7 @@
             {{ names.last_number }} = {{ names.number }} as is_last,
             {{ names.last_number }} - {{ names.start }} + 1 as total,
             {%- endif %}
-            struct({{ resequencer.order_within_arrival(stored.row_key, resequencer.arguments_behind(relation), stored.columns) }})
+            struct({{ resequencer.order_within_arrival(stored.row_key, stored.arguments, stored.columns) }})
                 as tiebreak,
             {{ names.reason }} <=> 'duplicate' as is_copy
         from {{ relation }}
