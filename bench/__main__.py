@@ -50,10 +50,10 @@ def main() -> None:
     folder, baseline = arguments.results.absolute(), arguments.baseline.absolute()
     os.chdir(ROOT)
     results = report.Results()
+    if arguments.small_tables:
+        adapters.tune_for_small_tables()
     with tempfile.TemporaryDirectory(prefix="resequencer_bench_") as name:
         lake = adapters.stock_lake(Path(name)) if arguments.stock else Lake(Path(name))
-        if arguments.small_tables:
-            adapters.tune_for_small_tables(lake)
         for measure in _measure(lake, chosen, arguments.arrivals, arguments.rounds, baseline):
             results.add(folder, measure)
         if "soak" in chosen:

@@ -41,12 +41,12 @@ def stock_lake(folder: Path) -> Lake:
     return Lake(folder, ROOT / "integration_tests")
 
 
-def tune_for_small_tables(lake: Lake) -> None:
-    """Give the session as few partitions as the example's profile does."""
+def tune_for_small_tables() -> None:
+    """Start Spark with as few partitions as the example's profile. A job's own session then has them, too."""
     profile = yaml.safe_load((ROOT / "standalone/example/profiles.yml").read_text())
     settings = profile["example"]["outputs"]["local"]["server_side_parameters"]
-    for name in ("spark.sql.shuffle.partitions", "spark.databricks.delta.snapshotPartitions"):
-        lake.spark.conf.set(name, settings[name])
+    names = ("spark.sql.shuffle.partitions", "spark.databricks.delta.snapshotPartitions")
+    os.environ["SPARK_SUBMIT_OPTS"] = " ".join(f"-D{name}={settings[name]}" for name in names)
 
 
 @cache
