@@ -6,6 +6,7 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from hashlib import md5
 from typing import Any
 
 MOST_SEQUENCES = 20
@@ -75,6 +76,11 @@ class Verdicts:
         clock_us = json.loads(found["facts"])[self.macro("run_fact_keys")["clock_us"]]
         return {"number": found["number"], "clock_us": clock_us}
 
+    def has_its_sequence(self) -> bool:
+        """Whether the table was built with the `sequence` that the model's file has now."""
+        rows = self.rows(f"select {self.columns['last_run']} as facts from {self.relation} limit 1")
+        return all(has_sequence(row["facts"], self.sequence) for row in rows)
+
     def needing_attention(self) -> tuple[int, list[dict[str, Any]]]:
         """Count the sequences of which the data test `no_stuck_sequence` warns, and list the worst.
 
@@ -102,6 +108,13 @@ class Verdicts:
             }
             for row in rows
         ]
+
+
+def has_sequence(facts: str, sequence: str | list[str] | None) -> bool:
+    """Whether the run with this `_last_run` had that argument. The macro `definition_hash` gives the hash."""
+    columns = [sequence] if isinstance(sequence, str) else list(sequence or [])
+    digest = md5(f"({columns!r})".encode(), usedforsecurity=False).hexdigest()
+    return bool(json.loads(facts)["definition"]["sequence"] == int(digest[:7], 16))
 
 
 def sequence_text(values: list[Any]) -> str:

@@ -76,10 +76,11 @@ def test_every_macro_builds_twice(user):
     if loses_column:
         user.replace("contacts", "id int, n int", [(1, 2), (2, 1)])
     results = user.dbt("build", "--exclude-resource-type", "seed")
-    assert Counter(one.status for one in results) == {"success": 9, "pass": 7}
+    assert Counter(one.status for one in results) == {"success": 10, "pass": 8}
     for query, rows in {
         "select version, release_position from {s}.ordered_events where order_id = 8": [(1, 1), (2, 2), (4, 3)],
         "select version, reason from {s}.final_events where order_id = 8": [(1, None), (2, "late"), (4, None)],
+        "select min(late_count), max(late_count) > 0 from {s}.trade_off": [(0, True)],
         "select order_id, next_expected from {s}.final_status": [(7, 5), (8, 5)],
         "select order_id, range_start, range_end from {s}.order_gaps": [(8, 3, 3)],
         "select order_id, released_count from {s}.order_status": [(7, 3), (8, 3)],

@@ -54,9 +54,7 @@ def test_an_incremental_model_shows_what_it_did(user):
     user.dbt(*explain({"sequence": "B", "number": 2}))
     assert user.log == late.splitlines()
     user.dbt(*explain({"sequence": "B", "number": 5}))
-    assert "It waits for number 4, which has not arrived.  It is due at 2026-01-31 12:40:00" in "".join(
-        user.log
-    )
+    assert "It waits for number 4.  It is due at 2026-01-31 12:40:00" in "".join(user.log)
     user.dbt(*explain({"sequence": "A", "number": 3}))
     assert re.search(
         "position 3.*waited for number 2.*arrival of number 2 ended.*bypassed: duplicate", "".join(user.log)
@@ -84,7 +82,9 @@ def test_an_incremental_model_shows_what_it_did(user):
         (HALF_PAST_NOON, HALF_PAST_NOON + 600),
     ]
 
-    user.rows("delete from {s}.ordered_scans where verdict = 'pending'")
+    # Only the scans that arrived after B3 count once its predecessor is deleted.
+    user.rows("delete from {s}.ordered_scans where parcel = 'B' and scan in (1, 5)")
+    assert user.rows(f"select message_count from ({given})") == [(3,)] * 3
     land(3)
     user.dbt("run", "--select", "ordered_scans")
     assert user.log == ["ordered_scans: no new or pending rows."]

@@ -10,6 +10,8 @@ TYPES = {"id": "int", "total": "numeric(12,2)", "body": "text", "seen": "timesta
 STATE_TESTS = """
   - name: history
     data_tests: [resequencer.contiguous_periods: {arguments: {sequence_columns: [id]}}]
+  - name: final_events
+    data_tests: [resequencer.max_late_rate: {arguments: {rate: 0.5}}]
   - name: mirror
     data_tests: [resequencer.events_are_readable]
 """
@@ -26,6 +28,7 @@ def write_models(root, events, config_of):
         "final_events": config_of("_row_key")
         + ordered.replace("bake_time", "loaded_at='received_at', bake_time"),
         "final_status": call("status_of_verdicts", "ref('final_events')", sequence=["shop", "order_id"]),
+        "trade_off": call("bake_time_trade_off", "ref('final_events')", sequence=["shop", "order_id"]),
         "order_gaps": table + ordered.replace(".resequence(", ".missing_numbers("),
         "order_status": ordered.replace(".resequence(", ".sequence_status("),
         "customers": config_of("id") + call("latest_state", "ref('changes')", **state),

@@ -32,7 +32,9 @@ ROWS = [
 
 
 def stored(number: int, second: int, verdict: str, reason: str | None, run: int = 1) -> tuple[Any, ...]:
-    facts = json.dumps({"bake_us": 5_000_000, "clock_us": run * 2000_000_000})
+    facts = json.dumps(
+        {"definition": {"sequence": 207136304}, "bake_us": 5_000_000, "clock_us": run * 2000_000_000}
+    )
     return "a", verdict, reason, None, number, second * 1_000_000, 1, run, facts, None, f"{run}-A-{second}"
 
 
@@ -68,6 +70,15 @@ def test_the_model_in_the_manual_gives_the_public_columns(spark: SparkSession) -
     assert advice.dtypes == contract("resequencer__bake_time_advice")
     (row,) = advice.collect()
     assert (row["sample_size"], row["restarted_sequences"], row["exceeds_history"]) == (19, 1, False)
+
+
+def test_rows_before_a_deleted_one_and_another_sequence_do_not_count(spark: SparkSession) -> None:
+    rows = [stored(number, 10 * number, "released", None) for number in (1, 5, 7, 8)]
+    rows = [(*row[:3], position, *row[4:]) for row, position in zip(rows, (1, 5, 6, 7), strict=True)]
+    kept = model_arrivals(verdicts(spark, rows), "order_id", "", "orders")
+    assert sorted(row["number"] for row in kept.collect()) == [7, 8]
+    with pytest.raises(ValueError, match="sequence is None"):
+        model_advice(verdicts(spark, rows), None)
 
 
 def contract(model: str) -> list[tuple[str, str]]:

@@ -86,4 +86,11 @@ def opened_model(name: str | None, for_dbt: Sequence[str]) -> Iterator[Verdicts]
             raise CommandError(
                 cell_text(f"{node.relation_name} does not exist yet. Build it with dbt first.")
             )
-        yield Verdicts(node.name, relation, node.config.meta[_ARGUMENTS], adapter)
+        model = Verdicts(node.name, relation, node.config.meta[_ARGUMENTS], adapter)
+        if not model.has_its_sequence():
+            raise CommandError(
+                cell_text(
+                    f"{node.relation_name} was built with another sequence. Restore it, or refresh the model."
+                )
+            )
+        yield model

@@ -55,7 +55,10 @@ def read_model(model: Verdicts, session: SparkSession | None) -> Tables:
     frames["asked"] = _asked(model)
     if session is None:
         frames["curve"] = pd.DataFrame(
-            model.rows(model.sql_of("bake_time_trade_off")),
+            # Held rows have no wait yet, so a bake time that holds most rows would look free.
+            model.rows(
+                f"select * from ({model.sql_of('bake_time_trade_off')}) where held_count <= released_count"
+            ),
             columns=["bake_time_ms", "late_rate", "mean_wait_ms"],
             dtype=float,
         ).assign(ruleset=model.name)

@@ -11,7 +11,7 @@
           open_loads     the step `_open_loads`, if that condition needs it
           rereads        whether the model may have rows that meet it
           is_fixed       whether the run stores exactly the load `reached`. Rows that land after the comparison then cannot move the cursor
-          previous_load  the cursor before it last moved
+          previous_load  the lowest load that the run which last moved the cursor has read
     -#}
     {%- set cursor = dict(cursor, open_loads=none, rereads=true, is_fixed=false, previous_load=cursor.load) -%}
     {%- set is_all = rule.lookback == 'all' -%}
@@ -37,12 +37,13 @@
     {%- endif -%}
 
     {%- set cursor = resequencer.cursor_up_to(cursor, found.newest_load) -%}
+    {%- set lowest_read = (found.open_ranges | map(attribute='low') | reject('none') | list + [cursor.load + 1]) | min -%}
     {%- do return(dict(
         cursor,
         unread_filter=resequencer._is_in_ranges(found.open_ranges, rule.loaded_at, cursor),
         rereads=found.open_ranges | length > 0 or found.has_stored_above,
         is_fixed=true,
-        previous_load=cursor.load if cursor.has_passed_loads else stored.previous_load
+        previous_load=lowest_read if cursor.has_passed_loads else stored.previous_load
     )) -%}
 {%- endmacro %}
 

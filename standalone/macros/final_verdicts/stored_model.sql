@@ -34,9 +34,9 @@
     )) -%}
 {%- endmacro %}
 
-{% macro named_model(name) -%}
-    {#- For an operation: the `table` of the model with this name, and the `arguments` of its call. -#}
-    {%- set node = resequencer.model_with('name', name, 'model', name) -%}
+{% macro named_model(name, node=none) -%}
+    {#- For an operation: the `table` of the model with this name, or of a node, and the `arguments` of its call. -#}
+    {%- set node = node or resequencer.model_with('name', name, 'model', name) -%}
     {%- set arguments = node.config.meta.get('resequencer_arguments') -%}
     {%- do resequencer.check_argument(arguments, 'model', name, 'a model of resequence with loaded_at') -%}
     {%- do return({'table': node.relation_name, 'arguments': arguments}) -%}
@@ -60,6 +60,10 @@
 
 {% macro model_with(field, value, argument, given) -%}
     {%- set found = graph.nodes.values() | selectattr('resource_type', 'eq', 'model') | selectattr(field, 'eq', value) | list -%}
+    {#- A model's name stands for its latest version. -#}
+    {%- for node in found if field == 'name' and node.get('version') and node.version | string == node.latest_version | string -%}
+        {%- do return(node) -%}
+    {%- endfor -%}
     {%- do resequencer.check_argument(found | length == 1, argument, given, 'the name of one model or its table') -%}
     {%- do return(found[0]) -%}
 {%- endmacro %}

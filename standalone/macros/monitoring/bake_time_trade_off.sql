@@ -48,8 +48,21 @@
 
     {{ resequencer.judged_rows('_valid_rows', rule) }}
 
+    _positions as (
+
+        select
+            {{ names.release_position }} - lag({{ names.release_position }}, 1, 0) over (
+                partition by {{ resequencer.sequence_key_of(stored.sequence) }} order by {{ names.release_position }}
+            ) > 1 as follows_deleted_rows,
+            {{ names.arrived_us }} as arrived_us
+        from {{ relation }}
+        where {{ names.verdict }} = 'released'
+
+    ),
+
     _counts as (
 
+        -- A deletion of old rows keeps the late ones. So only the period after the last deleted row counts.
         select
             bake_us,
             count_if(reason = 'late') as late_count,
@@ -58,6 +71,7 @@
             avg(if(verdict = 'released', ready_us - arrived_us, null)) / 1000 as mean_wait_ms,
             max(if(verdict = 'released', ready_us - arrived_us, null)) / 1000 as max_wait_ms
         from _judged
+        where (arrived_us <= (select max(arrived_us) from _positions where follows_deleted_rows)) is not true
         group by bake_us
 
     ),

@@ -32,7 +32,7 @@
 {%- endmacro %}
 
 {% macro _copies_with_causes(table, rule, names, values, key) -%}
-    {%- set shown = 'struct(other.arrived_us, other.shown, other.settled_us)' -%}
+    {%- set shown = 'struct(other.arrived_us, other.number, other.shown, other.settled_us)' -%}
     with _rows as (
 
         -- The rows of the sequence.
@@ -92,9 +92,9 @@
 {%- endmacro %}
 
 {% macro _times_of(copy) -%}
-    {%- set own_us = copy.arrived_us if copy.own_us is none else copy.own_us -%}
+    {%- set own_us = ([copy.arrived_us, copy.own_us] | reject('none') | sort + [none]) | first -%}
     {%- set sentences = ['It arrived at ' ~ resequencer.shown_time(own_us) ~ ', and run ' ~ copy.landed_run ~ ' read it.'] -%}
-    {%- if own_us is none -%}
+    {%- if copy.arrived_us is none -%}
         {%- do return(['Run ' ~ copy.landed_run ~ ' read it.']) -%}
     {%- elif own_us != copy.arrived_us -%}
         {%- do sentences.append("It counts from the previous run's clock, " ~ resequencer.shown_time(copy.arrived_us) ~ '.') -%}
@@ -115,7 +115,7 @@
             'Only a bake time above {:.15g} seconds would have waited for it.'.format((copy.arrived_us - other.arrived_us) / 1000000),
         ]) -%}
     {%- elif copy.reason in ['waiting_for_predecessor', 'baking'] -%}
-        {%- set blocked = [] if copy.reason == 'baking' else ['It waits for number ' ~ copy.missing ~ ', which has not arrived.'] -%}
+        {%- set blocked = [] if copy.reason == 'baking' else ['It waits for number ' ~ copy.missing ~ '.'] -%}
         {%- if copy.bake_us is none -%}{%- do return(blocked + ['Without a bake time, it waits forever.']) -%}{%- endif -%}
         {%- do return(blocked + [
             'It is due at ' ~ resequencer.shown_time(copy.timer_of.arrived_us + copy.bake_us) ~ ' at the latest, when '

@@ -3,7 +3,7 @@
     {%- if not execute -%}{%- do return('') -%}{%- endif -%}
     {%- set own = resequencer._own_run() if model is none else {} -%}
     {%- set name = model or own.get('name') -%}
-    {%- set named = resequencer.named_model(name) -%}
+    {%- set named = resequencer.named_model(name, own.get('node')) -%}
     {%- set names = resequencer.verdict_names(named.arguments.prefix) -%}
     {%- set stored = resequencer.newest_verdict_run(named.table, names) -%}
 
@@ -21,7 +21,7 @@
     {#- The name of the hook's model, and the number of its run from the first line of final_verdicts. -#}
     {%- set runs = modules.re.findall('-- This is run ([0-9]+) of final verdicts', (model or {}).get('compiled_code') or '') -%}
     {%- do resequencer.check_argument(runs, 'model', none, 'given, except in a post-hook of a model of resequence with loaded_at') -%}
-    {%- do return({'name': model.name, 'run': runs[-1] | int}) -%}
+    {%- do return({'name': model.name, 'node': model, 'run': runs[-1] | int}) -%}
 {%- endmacro %}
 
 {% macro _counts_of_run(table, names, stored) -%}

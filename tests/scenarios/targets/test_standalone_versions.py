@@ -108,5 +108,5 @@ def test_dbt_v2_compiles_the_same_sql(tmp_path):
         }
 
     wanted = compiled(with_adapter("databricks"), tmp_path / "v1", "--no-populate-cache")
-    assert len(wanted) == 8
+    assert len(wanted) == 9
     assert compiled(environment_with(DBT_V2), tmp_path / "v2") == wanted

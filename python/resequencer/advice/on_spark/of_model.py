@@ -8,12 +8,13 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from pyspark.sql import Column, DataFrame
+from pyspark.sql import Column, DataFrame, Window
 from pyspark.sql import functions as sf
 
 from resequencer.advice.on_spark.arrivals import plain_arrivals
 from resequencer.advice.on_spark.bake_times import advice, trade_off
 from resequencer.advice.on_spark.lateness import lateness_by_ruleset, lateness_by_slice
+from resequencer.verdicts import has_sequence
 
 _STORED = ("verdict", "reason", "release_position", "_number", "_arrived_us", "_start", "_run", "_last_run")
 
@@ -77,7 +78,7 @@ def model_advice(
         wait_cost: the cost of one row waiting for one second.
 
     Raises:
-        ValueError: `verdicts` lacks the stored columns, or a target or a cost is invalid.
+        ValueError: `verdicts` lacks the stored columns or has another sequence, or a target or a cost is invalid.
     """
     return model_tables(
         verdicts,
@@ -108,7 +109,7 @@ def model_tables(
     """
     goal = _goal(target_late_rate, target_confidence, late_cost, wait_cost)
     _check_columns(verdicts, prefix)
-    rule = _stored_rule(verdicts, prefix)
+    rule = _stored_rule(verdicts, sequence, prefix)
     row = {"policy": "as_set", "ruleset": name, "order_group": name, **goal, **rule}
     policies = verdicts.sparkSession.createDataFrame(
         [tuple(row.get(column.split()[0]) for column in _POLICY.split(","))], _POLICY
@@ -161,6 +162,16 @@ def model_arrivals(
         sf.when(last_number != number, last_number - start + 1).alias("total"),
         position.alias("release_position"),
     )
+    # A deletion of old rows keeps the late ones. So only the period after the last deleted row counts.
+    in_order = Window.partitionBy("sequence_id").orderBy("release_position")
+    ((deleted_until_us,),) = (
+        rows.where("release_position is not null")
+        .withColumn("step", sf.col("release_position") - sf.lag("release_position", 1, 0).over(in_order))
+        .agg(sf.max(sf.when(sf.col("step") > 1, sf.col("arrival_us"))))
+        .collect()
+    )
+    if deleted_until_us is not None:
+        rows = rows.where(sf.col("arrival_us") > deleted_until_us)
     # A row that landed behind the stored clock has that clock as its arrival.
     clocks = (
         verdicts.groupBy(run.alias("run"))
@@ -177,11 +188,13 @@ def _sequence_id(sequence: str | list[str] | None) -> Column:
     return sf.to_json(sf.array(*(sf.expr(part).cast("string") for part in parts))) if parts else sf.lit("")
 
 
-def _stored_rule(verdicts: DataFrame, prefix: str) -> dict[str, Any]:
+def _stored_rule(verdicts: DataFrame, sequence: str | list[str] | None, prefix: str) -> dict[str, Any]:
     """The columns of a policy that describe the model's ordering, with the bake time of its newest run."""
     start = sf.col(prefix + "_start")
     newest = sf.max_by(prefix + "_last_run", prefix + "_run")
     ((facts, lowest, highest),) = verdicts.agg(newest, sf.min(start), sf.max(start)).collect()
+    if facts and not has_sequence(facts, sequence):
+        raise ValueError(f"sequence is {sequence!r}. Write it as in the call that has stored the model.")
     is_sorted = _has(verdicts, prefix + "_sort_key")
     return {
         "is_sequence": not is_sorted,
