@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from contextlib import chdir
 from functools import partial
 
 from bench.arrivals import BAKE_TIME
@@ -63,6 +64,6 @@ def trade_off(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
 
 
 def _report(lake: Lake, name: str) -> None:
-    folders = ["--project-dir", str(lake.home / name), "--profiles-dir", str(lake.profiles)]
-    if report.main(["--model", name, "--output", str(lake.home / "report.html"), *folders]):
-        raise SystemExit("The report has failed.")
+    with chdir(lake.home / name):
+        if report.main(["--model", name, "--profiles-dir", str(lake.profiles), "--no-server"]):
+            raise SystemExit("The report has failed.")
