@@ -2,6 +2,12 @@ models:
   - name: ordered_events
     description: Each event with its verdict.
     config: {meta: {print_by: received_at}}
+    columns:
+      - {name: verdict, description: "{{ doc('resequence__verdict') }}"}
+      - {name: reason, description: "{{ doc('resequence__reason') }}"}
+      - {name: settled_at, description: "{{ doc('resequence__settled_at') }}"}
+      - {name: release_position, description: "{{ doc('resequence__release_position') }}"}
+      - {name: lateness_ms, description: "{{ doc('resequence__lateness_ms') }}"}
     data_tests:
       - resequencer.in_sequence_order:
           name: versions_are_released_in_order

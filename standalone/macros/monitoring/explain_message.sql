@@ -16,7 +16,7 @@
     {%- set subject = ('key ' if rule.is_sorted else 'number ') ~ key ~ (' of ' ~ values | join(', ') if values else '') -%}
     {%- if not copies -%}
         {%- do exceptions.raise_compiler_error(resequencer.printable(
-            model ~ ' has no row with ' ~ subject ~ '. Fix: check the values, or let a run read the row first.'
+            model ~ ' has no row with ' ~ subject ~ '. It has not arrived, or no run has read it yet. Otherwise check the values.'
         )) -%}
     {%- endif -%}
 
@@ -119,7 +119,7 @@
         {%- if copy.bake_us is none -%}{%- do return(blocked + ['Without a bake time, it waits forever.']) -%}{%- endif -%}
         {%- do return(blocked + [
             'It is due at ' ~ resequencer.shown_time(copy.timer_of.arrived_us + copy.bake_us) ~ ' at the latest, when '
-            ~ noun ~ ' ' ~ copy.timer_of.shown ~ ' has waited for the bake time.'
+            ~ noun ~ ' ' ~ copy.timer_of.shown ~ ' has waited for the stored bake time of {:.15g} seconds.'.format(copy.bake_us / 1000000)
         ]) -%}
     {%- elif copy.verdict == 'released' and copy.settled_us > copy.arrived_us -%}
         {%- set blocked = [] if rule.is_sorted or copy.missing is none else ['It waited for number ' ~ copy.missing ~ '.'] -%}
