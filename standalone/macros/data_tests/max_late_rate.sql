@@ -16,13 +16,20 @@ with settled as (
 
 ),
 
+newest as (
+
+    select max(settled_us) as newest_us from settled
+
+),
+
 recent as (
 
     select
         count_if(is_late) as late_count,
         count(*) as message_count
     from settled
-    where settled_us >= (select max(settled_us) from settled) - {{ recent_us }}
+    cross join newest
+    where settled_us >= newest_us - {{ recent_us }}
 
 )
 

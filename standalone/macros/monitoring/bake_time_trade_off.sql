@@ -64,7 +64,7 @@
 
         -- A deletion of old rows keeps the late ones. So only the period after the last deleted row counts.
         select
-            bake_us,
+            bake_us as counted_us,
             count_if(reason = 'late') as late_count,
             count_if(verdict = 'released') as released_count,
             count_if(reason in ('waiting_for_predecessor', 'baking')) as held_count,
@@ -89,7 +89,7 @@
             coalesce(released_count, 0) as released_count,
             coalesce(held_count, 0) as held_count
         from _bake_times
-        left join _counts using (bake_us)
+        left join _counts on bake_us = counted_us
 
     )
 
