@@ -78,7 +78,7 @@ def model_advice(
         wait_cost: the cost of one row waiting for one second.
 
     Raises:
-        ValueError: `verdicts` lacks the stored columns or has another sequence, or a target or a cost is invalid.
+        ValueError: `verdicts` is no model with this sequence, or a target or a cost is invalid.
     """
     return model_tables(
         verdicts,
