@@ -11,7 +11,7 @@ STATE_TESTS = """
   - name: history
     data_tests: [resequencer.contiguous_periods: {arguments: {sequence_columns: [id]}}]
   - name: final_events
-    data_tests: [resequencer.max_late_rate: {arguments: {rate: 0.5}}]
+    data_tests: [resequencer.max_late_rate: {arguments: {rate: 0.5, recent: 36500d}}]
   - name: mirror
     data_tests: [resequencer.events_are_readable]
 """

@@ -88,10 +88,10 @@
 {% macro _is_epoch_in_future(relation, loaded_at, cursor, first_load) -%}
     {#- The first load shows the unit: it is a time since 2001 in seconds, milliseconds, microseconds or nanoseconds. -#}
     {%- set now = run_started_at.timestamp() | int -%}
-    {%- for unit in [10 ** 3, 10 ** 6, 10 ** 9] if 10 ** 9 * unit <= first_load <= now * unit -%}
+    {%- for unit in [10 ** 3, 10 ** 6, 10 ** 9] if first_load >= 10 ** 9 * unit and first_load <= now * unit -%}
         {%- do return(cursor.load > (now + 86400) * unit) -%}
     {%- endfor -%}
-    {%- if resequencer.is_text_load(cursor.type) or not (10 ** 9 <= first_load <= now and cursor.load > now + 86400) -%}
+    {%- if resequencer.is_text_load(cursor.type) or not (first_load >= 10 ** 9 and first_load <= now and cursor.load > now + 86400) -%}
         {%- do return(false) -%}
     {%- endif -%}
 

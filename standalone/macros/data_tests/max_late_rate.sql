@@ -3,7 +3,7 @@
 
 {%- set recent_us = resequencer.microseconds_of_duration(recent) %}
 {%- do resequencer.check_prefix(prefix) %}
-{%- do resequencer.check_argument(rate is number and 0 <= rate <= 1, 'rate', rate, 'a share from 0 to 1, such as 0.01') %}
+{%- do resequencer.check_argument(rate is number and rate >= 0 and rate <= 1, 'rate', rate, 'a share from 0 to 1, such as 0.01') %}
 {%- do resequencer.check_argument(recent_us is not none, 'recent', recent, "a duration such as '1d'") %}
 
 with settled as (

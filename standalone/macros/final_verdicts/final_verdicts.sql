@@ -64,7 +64,7 @@
     {%- else -%}
         The bake time is {{ rule.given.bake_time }}, or {{ rule.bake_us }} microseconds.
     {%- endif -%}
-    {%- if 0 < (previous_run.clock_us or 0) < 253402300800000000 %}
+    {%- if previous_run.clock_us is not none and previous_run.clock_us > 0 %}
     -- The previous run's clock was {{ resequencer.shown_time(previous_run.clock_us) }}, or {{ previous_run.clock_us }}.
         {%- if previous_run.cursor.load is not none %} Its cursor, the newest load, was {{ previous_run.cursor.load }}.{% endif %}
     {%- endif -%}

@@ -74,7 +74,7 @@
     ).items() if value is not none -%}
         {%- do known.update({keys[name]: value}) -%}
     {%- endfor -%}
-            '{{ tojson(known)[:-1] | replace(' ', '') }}'
+            '{{ (known | tojson | string)[:-1] | replace(' ', '') }}'
                 {%- if not cursor.input_type %}
                 || ',"{{ keys.load_type }}":"' || {{ resequencer.type_of_load('load') }} || '"'
                 {%- endif %}
