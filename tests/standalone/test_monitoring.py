@@ -20,7 +20,7 @@ models:
 """
 
 
-def test_an_incremental_model_shows_what_it_did(user):
+def test_a_model_shows_what_it_did(user):
     def land(load):
         rows = [
             (load, one["parcel"], int(one["scan"]), one["is_delivery"] == "true", HALF_PAST_NOON - 60 * int(one["minutes_ago"]))

@@ -46,7 +46,7 @@ def test_only_a_text_that_surely_loses_rows_is_refused(user):
     assert len(user.dbt("compile", "--select", "right_*")) == len(RIGHT)
 
 
-def test_an_incremental_run_notices_lost_and_repeated_rows(user):
+def test_the_next_run_notices_lost_and_repeated_rows(user):
     write_project(
         user,
         {

@@ -13,7 +13,7 @@ models:
 """
 
 
-def test_an_incremental_model_warns_of_restarts_and_not_of_a_load_that_comes_again(user):
+def test_the_status_warns_of_restarts_and_not_of_a_load_that_comes_again(user):
     draw, sent = random.Random(1), range(1, 81)
     counters = {
         "healthy": list(sent),
