@@ -95,7 +95,7 @@
         {%- do (same if is_same else other).append(kind) -%}
     {%- endfor -%}
     {%- set headline = '{:,} of {:,} verdicts differ'.format(other | sum('changed_count'), total) ~ (
-        '. Of the others, the time differs for {:,}, and the position for {:,}'.format(
+        '. Rows with the same verdict: {:,} with a new time, {:,} with a new position'.format(
             same | sum('changed_time_count'), same | sum('changed_position_count')
         ) if same else ''
     ) -%}

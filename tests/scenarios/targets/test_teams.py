@@ -86,7 +86,7 @@ def test_a_team_builds_edits_compares_and_merges(team, tmp_path):
     wanted = {key: (old[key], new[key]) for key in old if old[key] != new[key]}
     assert len(wanted) > 20
     other_verdicts = sum(before[0] != after[0] for before, after in wanted.values())
-    assert team.log[-1].startswith(f"### {other_verdicts} of {len(old)} verdicts differ. Of the others")
+    assert team.log[-1].startswith(f"### {other_verdicts} of {len(old)} verdicts differ. Rows with")
     (changes,) = team.compiled(
         f"{{{{ resequencer.changed_verdicts('{team.schema}.resequencer__ledger', '{team.schema}_ci.resequencer__ledger') }}}}"
     )
