@@ -52,7 +52,7 @@ resequencer:
         spark.sql.codegen.maxFields: "5000"
         # A run uses hundreds of generated classes. The default cache of 100 would recompile them repeatedly.
         spark.sql.codegen.cache.maxEntries: "2000"
-        # Store times as 8-byte numbers. The default of 12 bytes costs a quarter of the time to write the ledger.
+        # Store times as 8-byte numbers. The default of 12 bytes is slower to write.
         spark.sql.parquet.outputTimestampType: TIMESTAMP_MICROS
         # Flush the parser's caches when they fill a tenth of the memory. Otherwise long statements fill all of it.
         spark.sql.parser.manageParserCaches: "true"

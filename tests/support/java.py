@@ -20,7 +20,7 @@ FEW_ROWS = (
 
 # A small run is mostly planning, which executes a lot of code a few times each. For many minutes, compiling
 # that code costs more time than it saves. These options limit inlining and disable the costliest
-# optimizations. They save a quarter of a run's time, and more in the first runs.
+# optimizations. They shorten all runs, and the first ones most.
 COMPILES_LITTLE = (
     "-XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600"
     " -XX:C1MaxInlineLevel=4 -XX:C1MaxInlineSize=20"
@@ -29,14 +29,14 @@ COMPILES_LITTLE = (
     " -XX:Tier4BackEdgeThreshold=80000"
 )
 # Queries are all different and read few rows, so they are not compiled unless a test uses `compiled_queries`.
-# Huge pages, if available, save 5% of Java's time. So does a young generation that is large enough for a
+# Huge pages, if available, save some of Java's time. So does a young generation that is large enough for a
 # run's plans. The heap grows only if it must. Spark records the stack of every query, which is a thousand
 # calls deep.
 LONG_LIFE = (
     f"{ALWAYS} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages {COMPILES_LITTLE}"
     f" -Xmn1500m -Xms3500m -XX:MaxTenuringThreshold=1 -XX:MaxJavaStackTraceDepth=64 {FEW_ROWS}"
 )
-# Adaptive execution gains nothing on a few rows, and its replanning costs a tenth of a run. One task reads
+# Adaptive execution gains nothing on a few rows, and its replanning costs time. One task reads
 # all files of a table, because each task would deserialize the whole plan. Shuffles still use two tasks.
 # `make build` uses none of these options, and `compiled_queries` reverts all except the plan validation.
 PLANS_ONCE = "-Dspark.sql.adaptive.enabled=false -Dspark.sql.lightweightPlanChangeValidation=false -Dspark.sql.files.minPartitionNum=1"
