@@ -62,7 +62,7 @@ def test_the_model_in_the_manual_gives_the_public_columns(spark: SparkSession) -
         def config(self, **_: Any) -> None: ...
 
         def ref(self, name: str) -> DataFrame:
-            return {"ordered_events": verdicts(spark, [stored(*row) for row in ROWS])}[name]
+            return {"ordered_versions": verdicts(spark, [stored(*row) for row in ROWS])}[name]
 
     names: dict[str, Any] = {}
     exec(blocks(read("docs/optional/advice.md"), "python")[0], names)

@@ -42,7 +42,7 @@ def test_real_uplinks_get_the_ledger_s_advice_also_with_restarts(project: Projec
         "as_of": CLOCK,
         "loaded_at": "load",
     }
-    for name, model in {"real": "ordered_events", "restarted": "restarted"}.items():
+    for name, model in {"real": "ordered_versions", "restarted": "restarted"}.items():
         rows = list(histories[name].assign(load=1).itertuples(index=False, name=None))
         table = user.append(f"{name}_uplinks", "order_id string, n long, ms long, load int", rows)
         user.models(
