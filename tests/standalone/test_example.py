@@ -56,7 +56,9 @@ def test_the_example_builds(user):
 
 @pytest.mark.long(part="standalone")
 def test_make_example():
-    output = subprocess.check_output(["make", "example"], cwd=ROOT, text=True, stderr=subprocess.STDOUT)
+    # An outer make would pass pytest's ARGS on to dbt.
+    command = ["make", "example", "ARGS="]
+    output = subprocess.check_output(command, cwd=ROOT, text=True, stderr=subprocess.STDOUT)
     assert_prints_the_manual_s_tables(output)
     # Java prints this warning for an option that Spark's launcher always adds.
     unavoidable = "WARNING: Using incubator modules: jdk.incubator.vector"
