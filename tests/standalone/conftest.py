@@ -34,6 +34,8 @@ def spark(request, tmp_path_factory):
     settings = {
         "spark.ui.enabled": "false",
         "spark.sql.shuffle.partitions": "2",
+        # Spark 3.5 would store a plain seed with Hive, which dbt-spark's own session has and this one lacks.
+        "spark.sql.legacy.createHiveTableByDefault": "false",
         "spark.sql.warehouse.dir": str(folder),
         "spark.sql.catalog.spark_catalog.warehouse": str(folder),
     }
