@@ -71,18 +71,21 @@ def test_incremental_models_store_the_pinned_values(user):
 
 
 @pytest.mark.parametrize(
+    "release", ["741ba59a", pytest.param("cc338f32", marks=pytest.mark.long(part="standalone"))]
+)
+@pytest.mark.parametrize(
     "names",
     [
         ["latest", "periods", "mirror", "ordered"],
         pytest.param(["of_cte", "mirror_periods"], marks=pytest.mark.long(part="standalone")),
     ],
 )
-def test_incremental_models_of_release_0_6_continue_from_their_cursor(user, names):
+def test_incremental_models_of_earlier_releases_continue_from_their_cursor(user, names, release):
     land(user)
     ordered = call("resequence", "'pinned.changes'", sequence="id", number="n", arrived_at="timestamp_seconds(load)")  # fmt: skip
     models = typical_models() | {"ordered": merged_by("_row_key") + ordered}
     user.models(**{name: models[name] for name in names})
-    with user.release("cc338f32"):
+    with user.release(release):
         user.dbt("run")
 
     # A run that read the whole input again would find the rows of load 0.
