@@ -3,6 +3,7 @@
 import random
 import re
 import time
+import timeit
 import tracemalloc
 
 import pytest
@@ -328,9 +329,9 @@ def test_a_file_that_release_0_7_0_has_counted_gives_each_message_once(
 def test_time_does_not_grow_with_the_square_of_a_file(settings, part):
     def seconds(times):
         content = hl7("A\n") + (part.replace("|", "\x01") if settings is FIX else part) * times
-        start = time.process_time()
-        taken(content, settings, may_wait=False)
-        return time.process_time() - start
+        # timeit pauses the garbage collector, whose time depends on the tests that ran before.
+        timer = timeit.Timer(lambda: taken(content, settings, may_wait=False), timer=time.thread_time)
+        return min(timer.repeat(repeat=3, number=1))
 
     assert seconds(20_000) < 30 * seconds(2_000)
 
