@@ -50,6 +50,7 @@ class Ruleset:
       Parts affect the order only if ``second_order`` is set. It orders the second part, and ``order`` the
       first.
     * ``restart_…`` are the fields of ``restart``. Distances are differences between numbers.
+    * ``strict_bake_time`` is false only for the model's final verdicts, which have no further modes.
     """
 
     key_type: KeyType = "sequence"
@@ -86,6 +87,7 @@ class Ruleset:
     restart_declared: bool = False
     reopen_after_us: int | None = None
     unique_ids_us: int | None = None
+    strict_bake_time: bool = True
 
     @property
     def restarts(self) -> bool:

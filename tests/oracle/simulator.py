@@ -14,6 +14,7 @@ formulas of ``closed_form.py``, and tests compare the two.
 * ``numbering.py``: keys that count down or wrap.
 * ``epochs.py``: sequences that reopen after closing.
 * ``restarts.py``: senders that restart.
+* ``whole_runs.py``: the default rule of final verdicts.
 
 It does not cover routing and decoding (``undecodable``, missing keys, messages that match no ruleset),
 acknowledgements, expiry, or the limit on stored skipped ranges (``resequencer__max_skipped_ranges``).
@@ -32,10 +33,13 @@ from .linked import PointingBuffer, SpanningBuffer
 from .numbered import NumberedBuffer
 from .restarts import RestartBuffer
 from .sessions import SessionBuffer
+from .whole_runs import NumberedRunBuffer, OrderedRunBuffer, WholeRunBuffer
 
 
 def buffer_for(ruleset: Ruleset) -> Buffer:
     """The buffer for a ruleset's algorithm."""
+    if not ruleset.strict_bake_time:
+        return NumberedRunBuffer(ruleset) if ruleset.key_type == "sequence" else OrderedRunBuffer(ruleset)
     if ruleset.session_timeout_us is not None:
         return SessionBuffer(ruleset, session_timeout_us=ruleset.session_timeout_us)
     if ruleset.key_type == "arrival":
@@ -111,6 +115,9 @@ def simulate(
             )
         dropping.sort(key=lambda one: one[0])
         waiting.sort(key=lambda message: message.event_order)
+        if isinstance(buffer, WholeRunBuffer):
+            buffer.accept_run([message for message in waiting if message.effective_us <= run.clock_us])
+            waiting = [message for message in waiting if message.effective_us > run.clock_us]
         while waiting or dropping:
             if dropping and (not waiting or dropping[0][0] < waiting[0].event_order):
                 if dropping[0][0][0] > run.clock_us:
@@ -142,7 +149,8 @@ def newest_clocks(
 ) -> list[int]:
     """The clock of each run with ``as_of: newest``, from the arrival times of all sequences that land before it.
 
-    It never goes back, and a time in the future does not move it. ``max_lag_us`` keeps it near the current time.
+    It never goes back. ``max_lag_us`` keeps it near the current time.
+    A time counts only in the run that reads it first, so a time that is in the future then never moves the clock.
     """
     clocks = [-62135596800000000 if max_lag_us is None else now_us - max_lag_us]
     for times_us in landed_us:
