@@ -69,7 +69,7 @@ example: installed ## Build the example of the macros, and print its tables.
 	@rm -rf target/example && mkdir -p target && cp -R standalone target/example
 	@cd target/example/example && "$(abspath $(BIN))/dbt" --quiet deps && "$(abspath $(BIN))/dbt" build $(value ARGS)
 	@echo 'The second load of scans lands, and the first one expires.'
-	@cd target/example/example && "$(abspath $(BIN))/dbt" build --select landed_scans+ --vars '{load: 2}' $(value ARGS)
+	@cd target/example/example && "$(abspath $(BIN))/dbt" build --select scans+ --vars '{load: 2}' $(value ARGS)
 
 run: installed ## Order the new messages (by default the bundled sample), check the result and print a summary.
 	@$(BIN)/resequencer run --check $(value ARGS)

@@ -88,6 +88,8 @@ vars:
   resequencer__forwarding: null
   # The run's clock. newest is the latest arrived_at that is not in the future.
   resequencer__as_of: now
+  # What a full refresh of your own models does with stored rows that their input no longer has.
+  resequencer__expired_rows: null
   # How many ranges of skipped numbers each sequence remembers.
   resequencer__max_skipped_ranges: 1000
   # The run fails if an expression raises an error on more records than this.

@@ -26,7 +26,7 @@ _OF_STATUS = (
 
 @dataclass(frozen=True)
 class Verdicts:
-    """A built model of `resequence` with `loaded_at`. Its methods need an open connection of the adapter."""
+    """A built model of final verdicts. Its methods need an open connection of the adapter."""
 
     name: str
     relation: Any
@@ -78,7 +78,9 @@ class Verdicts:
 
     def has_its_sequence(self) -> bool:
         """Whether the table was built with the `sequence` that the model's file has now."""
-        rows = self.rows(f"select {self.columns['last_run']} as facts from {self.relation} limit 1")
+        facts = self.columns["last_run"]
+        has_all = self.macro("has_all_facts", last_run=facts)
+        rows = self.rows(f"select {facts} as facts from {self.relation} where {has_all} limit 1")
         return all(has_sequence(row["facts"], self.sequence) for row in rows)
 
     def needing_attention(self) -> tuple[int, list[dict[str, Any]]]:

@@ -10,8 +10,5 @@ models:
   example:
     +materialized: table
     +file_format: delta
-    scans:
-      ordered_scans:
-        +post-hook: "{{ resequencer.print_run_counts() }}"
 
 on-run-end: "{{ print_results(results) }}"

@@ -13,6 +13,11 @@
     {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer.model_code()) is not none) -%}
 {%- endmacro %}
 
+{% macro model_names_all_columns() -%}
+    {#- Whether a select around the macro has no `*`. Only such a select names the internal columns. -#}
+    {%- do return(modules.re.search('\\b(_last_run|_remembered)\\b', resequencer.model_code()) is not none) -%}
+{%- endmacro %}
+
 {% macro model_is_bare_call() -%}
     {#- Whether the model's result is that of a macro of this package, with at most a `select *` around it. -#}
     {%- set call = '[{][{][-\\s]*resequencer[.](?:(?![{][{]).)*[}][}]' -%}
@@ -28,8 +33,20 @@
     {%- do return(modules.re.search('(?i)\\bas\\s+`?' ~ modules.re.escape(name) ~ '\\b', resequencer.model_code()) is not none) -%}
 {%- endmacro %}
 
+{% macro configs_in_model() -%}
+    {#- The names in the model's own calls of config(). A text with Jinja, such as a hook, would seem to end the call. -#}
+    {%- set code, names = modules.re.sub("(?s)(['\"]\\w+['\"])|" ~ resequencer._quoted_text(), '\\1', resequencer.model_code()), [] -%}
+    {%- for call in modules.re.findall('(?s)\\bconfig\\s*[(](.*?)[)]\\s*-?[}%][}]', code) -%}
+        {%- do names.extend(modules.re.findall("(\\w+)['\"]?\\s*[=:]", call)) -%}
+    {%- endfor -%}
+    {%- do return(names) -%}
+{%- endmacro %}
+
 {% macro model_code() -%}
-    {%- set quoted = "'(?:[^'\\\\]|\\\\.)*'" ~ '|"(?:[^"\\\\]|\\\\.)*"|`[^`]*`' -%}
     {%- set comments = '[{]#.*?#[}]|--[^\\n]*|/[*].*?[*]/' -%}
-    {%- do return(modules.re.sub('(?s)(' ~ quoted ~ ')|' ~ comments, ' \\1', model.raw_code or '')) -%}
+    {%- do return(modules.re.sub('(?s)(' ~ resequencer._quoted_text() ~ ')|' ~ comments, ' \\1', model.raw_code or '')) -%}
+{%- endmacro %}
+
+{% macro _quoted_text() -%}
+    {%- do return("'(?:[^'\\\\]|\\\\.)*'" ~ '|"(?:[^"\\\\]|\\\\.)*"|`[^`]*`') -%}
 {%- endmacro %}

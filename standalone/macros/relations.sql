@@ -43,9 +43,13 @@
 {%- endmacro %}
 
 {% macro first_row(query) -%}
-    {#- The first row as a dictionary. JSON keeps large numbers and nested values the same on every adapter. -#}
+    {%- do return(resequencer.all_rows(query)[0]) -%}
+{%- endmacro %}
+
+{% macro all_rows(query) -%}
+    {#- Each row as a dictionary. JSON keeps large numbers and nested values the same on every adapter. -#}
     {%- set rows = run_query("select to_json(struct(*), map('ignoreNullFields', 'false')) from (" ~ query ~ ')').rows -%}
-    {%- do return(fromjson(rows[0][0])) -%}
+    {%- do return(fromjson('[' ~ rows | map(attribute=0) | join(',') ~ ']')) -%}
 {%- endmacro %}
 
 {% macro known_columns(relation) -%}

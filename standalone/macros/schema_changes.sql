@@ -80,7 +80,8 @@
 
 {% macro stop_at_gained_columns(names, fix) -%}
     {#- A further such branch. If the stored names stand in for those of a CTE, dbt's on_schema_change cannot see a new column. -#}
-    {%- if config.get('on_schema_change', 'ignore') != 'ignore' and not resequencer.model_lists_columns() -%}
+    {%- set is_wanted = resequencer.drops_new_columns() or config.get('on_schema_change', 'ignore') != 'ignore' -%}
+    {%- if is_wanted and not resequencer.model_lists_columns() -%}
         {%- set gained -%}
             array_except(
                 json_object_keys(lower(to_json({{ resequencer.from_exact_json("'{}'", 'struct(*)') }}, map('ignoreNullFields', 'false')))),
@@ -88,8 +89,35 @@
             )
         {%- endset -%}
         when size({{ gained }}) > 0
-            then raise_error('The input has the new column ' || array_join({{ gained }}, ', ') || '. Fix: {{ fix }}')
+            then raise_error('The input has the new column ' || array_join({{ gained }}, ', ')
+                || '. Fix: {{ fix }} {{ resequencer._way_to_ignore() }}')
     {%- endif -%}
+{%- endmacro %}
+
+{% macro drops_new_columns() -%}
+    {#- Whether a new column would be left out only because that is dbt's default. -#}
+    {%- set is_chosen = 'on_schema_change' in (model.unrendered_config or {}) or 'on_schema_change' in resequencer.configs_in_model() -%}
+    {%- do return(config.get('on_schema_change', 'ignore') == 'ignore' and not is_chosen and not resequencer.model_names_all_columns()) -%}
+{%- endmacro %}
+
+{% macro check_new_columns(names, stored_types) -%}
+    {#- Stops at a column that the merge would leave out, unless a select around the macro does that with `except`. -#}
+    {%- if resequencer.is_building() and resequencer.drops_new_columns() -%}
+        {%- set excepted = resequencer.names_in_model() | map('lower') | list if resequencer.model_lists_columns() else [] -%}
+        {%- for name in names if resequencer.stored_column(name, stored_types) == 'null' and name | lower not in excepted -%}
+            {%- do exceptions.raise_compiler_error(
+                'The input has the new column ' ~ name ~ '. Fix: ' ~ resequencer.way_to_append() ~ ' ' ~ resequencer._way_to_ignore()
+            ) -%}
+        {%- endfor -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro way_to_append() -%}
+    give the macro the argument store, or set on_schema_change to append_new_columns.
+{%- endmacro %}
+
+{% macro _way_to_ignore() -%}
+    To leave the column out, set on_schema_change to ignore.
 {%- endmacro %}
 
 {% macro stored_input_columns(stored_types, added_columns, first_added, anchors) -%}

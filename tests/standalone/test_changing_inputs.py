@@ -76,7 +76,7 @@ def test_an_incremental_model_follows_its_cursor_and_gains_a_column(user):
     assert notes(user, "periods")[2:] == [(2, 1, "in reach"), (4, 1, "corrected")]
     user.replace("changes", COLUMNS, [(3, 1, "restarted", 1)])
     run(**cursor)
-    assert "load is below 10 in the whole input" in user.log[0]
+    assert (3, 1, "restarted") not in notes(user, "periods")
     run()
     assert (3, 1, "restarted") in notes(user, "periods")
 

@@ -22,7 +22,8 @@ from tests.support.user_project import FILE_FORMAT, call, final_config, merged_b
 
 RUNS = 4
 EPOCH = 1_772_445_600
-RECOMMENDED = {"loaded_at": "load", "as_of": "newest", "lookback": "all"}
+STORED = {"loaded_at": "load", "as_of": None, "store": FILE_FORMAT}
+STRICT = {"strict_bake_time": True}
 # The type of the load, and its value from the load's number and the row's place.
 FORMS = {
     "number": ("int", lambda load, _: load),
@@ -56,19 +57,21 @@ def kept_rows(runs, run):
 @pytest.mark.parametrize(
     "models",
     [
-        {"dlt": "table"},
+        {"dlt": "table", "number": "strict"},
         pytest.param(
-            dict.fromkeys(FORMS, "table") | {"dlt": "cte", "number_text": "hook"},
+            dict.fromkeys(FORMS, "table") | {"dlt": "cte", "number_text": "hook", "row_time": "strict"},
             marks=pytest.mark.long(part="standalone"),
         ),
     ],
 )
 def test_incremental_loads_in_any_order_agree_with_the_oracle(user, models):
     runs, wanted = {name: draw_runs(name) for name in models}, {}
+    rules = {name: RULES["both"] | (STRICT if kind == "strict" else {}) for name, kind in models.items()}
+    settled = dict.fromkeys(models, frozenset())
     for name, landed in runs.items():
         assert any(min(row[-1] for row in rows) < max(row[-1] for row in landed[0]) for rows in landed[1:])
         clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in landed], time.time() * SECOND)
-        wanted[name] = tables_after_runs(RULES["both"], landed, clocks)
+        wanted[name] = tables_after_runs(rules[name], landed, clocks)
 
     for run in range(RUNS):
         for name, kind in models.items():
@@ -76,63 +79,162 @@ def test_incremental_loads_in_any_order_agree_with_the_oracle(user, models):
             rows = [(*row[:-1], load_of(row[-1], row[0])) for row in kept_rows(runs[name], run)]
             table = user.replace(f"{name}_input", f"{COLUMNS}, load {type_}", rows)
             before = {
-                "table": "",
                 "cte": f"with events as (select * from {user.schema}.{name}_input) ",
                 "hook": "{{ config(pre_hook='select 1') }}",
-            }[kind]
+            }.get(kind, "")
             relation = "'events'" if kind == "cte" else table
-            model = call("resequence", relation, **ARGUMENTS | RULES["both"] | RECOMMENDED)
-            user.models(**{name: final_config() + before + model})
+            model = call("resequence", relation, **ARGUMENTS | rules[name] | STORED)
+            user.models(**{name: before + model})
         user.dbt("run")
         assert user.log == []
         for name in models:
             found = user.rows(f"select {VERDICTS} from {{s}}.{name}")
             assert_equal(found, wanted[name][run]["resequence"], (name, run))
+            now_settled = frozenset(user.rows(f"select * from {{s}}.{name} where verdict <> 'pending'"))
+            assert now_settled >= settled[name]
+            settled[name] = now_settled
 
     landed, bake_times = runs["dlt"], ["1s", "3s", "8s"]
     clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in landed], time.time() * SECOND)
     (query,) = user.compiled(call("bake_time_trade_off", "ref('dlt')", sequence="id", bake_times=bake_times))
     assert user.rows(f"select late_count, late_rate, mean_wait_ms from ({query}) order by bake_time_ms") == [
         trade_off_of(
-            tables_after_runs(RULES["both"] | {"bake_time": one}, landed, clocks)[-1]["resequence"],
+            tables_after_runs(RULES["both"] | STRICT | {"bake_time": one}, landed, clocks)[-1]["resequence"],
             effective_arrivals(landed, clocks),
         )
         for one in bake_times
     ]
 
 
-def test_incremental_models_of_release_0_7_continue_and_warn_of_their_loaders(user):
+@pytest.mark.parametrize(
+    "release", ["96a43fea", pytest.param("741ba59a", marks=pytest.mark.long(part="standalone"))]
+)
+def test_incremental_models_of_earlier_releases_continue_with_today_s_defaults(user, release):
     table = user.append("events", ORDERS, [(1, 1, 0, 10), (1, 3, 60, 30), (2, 1, 0, 30), (3, 1, 0, 40)])
-
-    def models(**new):
-        user.models(
-            unchanged=final_config() + call("resequence", table, **ORDER, bake_time="10m"),
-            upgraded=final_config() + call("resequence", table, **ORDER | new),
-        )
-
-    models()
-    with user.release("741ba59a"):
+    prefixed = call("resequence", table, **ORDER, prefix="seq_")
+    user.models(
+        unchanged=final_config() + call("resequence", table, **ORDER),
+        limited=final_config() + call("resequence", table, **ORDER),
+        stored=final_config() + call("resequence", table, **ORDER),
+        prefixed=merged_by("_row_key") + prefixed,
+    )
+    with user.release(release):
         user.dbt("run")
-    stored = user.rows("select * from {s}.upgraded where verdict = 'released'")
+    before = user.rows("select * from {s}.stored where verdict = 'released'")
 
     # Load 20 commits late. In load 30, a new row takes the place of a deleted one.
     user.replace("events", ORDERS, [(1, 1, 0, 10), (1, 2, 70, 20), (1, 3, 60, 30), (2, 2, 5, 30), (3, 1, 0, 40), (3, 2, 80, 50)])  # fmt: skip
-    models(**RECOMMENDED)
+    user.models(
+        limited=final_config() + call("resequence", table, **ORDER, lookback=0),
+        stored=call("resequence", table, **ORDER | {"loaded_at": None}, store=FILE_FORMAT),
+        prefixed=call("resequence", table, **ORDER, prefix="seq_", store=FILE_FORMAT),
+    )
     queries = {one.node.name: one.node.compiled_code for one in user.dbt("run")}
-    skipped, lagging = user.log
-    assert "unchanged: The run skips rows without a verdict" in skipped
-    assert "It has found 1." in skipped
-    assert "lookback='all'" in skipped
-    assert "unchanged: New rows lie more than the bake time behind" in lagging
-    assert "This run has 1 of them." in lagging
-    assert "as_of='newest'" in lagging
+    assert user.log == []
+    assert "(load > 40 or load between 20 and 20 or load between 30 and 30)" in queries["unchanged"]
+    assert "where load > 40\n" in queries["limited"]
 
-    assert "(load > 40 or load between 30 and 30 or load between 20 and 20)" in queries["upgraded"]
-    assert "where load > 40\n" in queries["unchanged"]
-    released = "select id, n from {{s}}.{} where verdict = 'released' order by id, release_position"
-    assert user.rows(released.format("unchanged")) == [(1, 1), (1, 3), (2, 1), (3, 1), (3, 2)]
-    assert user.rows(released.format("upgraded")) == [(1, 1), (1, 2), (1, 3), (2, 1), (2, 2), (3, 1), (3, 2)]
-    assert set(stored) < set(user.rows("select * from {s}.upgraded"))
+    released = "select id, n from {{s}}.{0} where {1}verdict = 'released' order by id, {1}release_position"
+    assert user.rows(released.format("limited", "")) == [(1, 1), (2, 1), (3, 1), (3, 2)]
+    for name, prefix in {"unchanged": "", "stored": "", "prefixed": "seq_"}.items():
+        assert user.rows(released.format(name, prefix)) == [
+            (1, 1),
+            (1, 2),
+            (1, 3),
+            (2, 1),
+            (2, 2),
+            (3, 1),
+            (3, 2),
+        ]
+        assert len(user.rows(f"select * from {{s}}.{name}")) == 7
+    assert set(before) < set(user.rows("select * from {s}.stored"))
+
+
+def test_incremental_runs_notice_a_late_commit_and_a_row_that_the_model_has_lost(user):
+    def run(*rows):
+        user.append("events", ORDERS, rows)
+        (result,) = user.dbt("run")
+        return user.rows(
+            "select id, n, settled_run from {s}.ordered order by id, n"
+        ), result.node.compiled_code
+
+    user.rows(f"create table {{s}}.events ({ORDERS}) using parquet")
+    user.models(
+        ordered=call(
+            "resequence", f"'{user.schema}.events'", **ORDER | {"loaded_at": None}, store=FILE_FORMAT
+        )
+    )
+    run((1, 1, 10, 0), (2, 1, 30, 0))
+    _, query = run((1, 2, 40, 0))
+    assert "_clock as" not in query, "the loads have shown the clock"
+    assert "The clock is 1970-01-01 00:00:40 UTC" in user.counts[0]
+    assert run((3, 1, 20, 0))[0] == [(1, 1, 1), (1, 2, 2), (2, 1, 1), (3, 1, 3)]
+    user.rows("delete from {s}.ordered where id = 2")
+    assert run()[0] == [(1, 1, 1), (1, 2, 2), (2, 1, 4), (3, 1, 3)]
+
+
+def test_incremental_models_keep_the_rows_of_one_time_that_two_loads_split(user):
+    def run(*rows, body="body"):
+        user.replace("landed", "second int, body string", rows)
+        user.models(
+            events=f"select timestamp_seconds(second) as at, {body} as body from {user.schema}.landed"
+        )
+        user.dbt("run")
+
+    arguments = {"sort_key": "at", "arrived_at": "at", "bake_time": "1s", "store": FILE_FORMAT}
+    user.models(
+        of_view=call("resequence", "ref('events')", **arguments),
+        of_cte="with own as (select * from {{ ref('events') }}) " + call("resequence", "'own'", **arguments),
+    )
+    run((1, "a"), (2, "b"))
+    run((2, "c"), (3, "d"), (4, "e"))
+    run((2, "c"), (3, "d"), (4, "e"), (5, "f"), body="upper(body)")
+    for name in ("of_view", "of_cte"):
+        assert (
+            "".join(
+                row[0] for row in user.rows(f"select body from {{s}}.{name} order by at, release_position")
+            )
+            == "abcdeF"
+        )
+
+
+def test_the_incremental_clock_follows_the_data_but_no_time_from_the_future(user):
+    def reasons(name):
+        return user.rows(f"select id, n, nvl(reason, verdict) from {{s}}.{name} order by id, n")
+
+    user.rows(f"create table {{s}}.events (id int, n int, at timestamp, load int) using {FILE_FORMAT}")
+    user.rows(
+        "insert into {s}.events values (1, 1, now() - interval 3 hours, 1), (1, 3, now() - interval 3 hours, 1),"
+        " (2, 1, now() + interval 1 hour, 1)"
+    )
+    table, arguments = (
+        f"'{user.schema}.events'",
+        {"sequence": "id", "number": "n", "arrived_at": "at", "bake_time": "10m"},
+    )
+    arguments |= {"store": FILE_FORMAT, "loaded_at": "load"}
+    user.models(
+        newest=call("resequence", table, **arguments),
+        limited=call("resequence", table, **arguments, max_lag="2h"),
+    )
+    user.dbt("run")
+    assert reasons("limited") == [(1, 1, "released"), (1, 3, "released"), (2, 1, "after_clock")]
+    assert [line[:40] for line in user.counts if "max_lag" in line] == [
+        "newest: 1 pending row waits only for a n"
+    ]
+
+    # An hour passes for the row from the future. The second run reads it only from the model, and the third from the input, too.
+    user.rows("update {s}.events set at = at - interval 61 minutes where id = 2")
+    user.rows(
+        "update {s}.newest set at = at - interval 61 minutes, _arrived_us = _arrived_us - 61 * 60e6 where id = 2"
+    )
+    user.dbt("run", "--select", "newest")
+    assert "2 pending rows wait only for a newer arrival" in user.counts[1]
+    assert "in the future does not move it" in user.counts[1]
+    user.rows("insert into {s}.events values (1, 5, now() - interval 175 minutes, 1)")
+    user.dbt("run", "--select", "newest")
+    assert reasons("newest") == [
+        (1, 1, "released"), (1, 3, "waiting_for_predecessor"), (1, 5, "waiting_for_predecessor"), (2, 1, "after_clock"),
+    ]  # fmt: skip
 
 
 def test_incremental_models_read_the_rows_of_a_pre_hook_and_forget_erased_ones(user):
@@ -145,10 +247,9 @@ def test_incremental_models_read_the_rows_of_a_pre_hook_and_forget_erased_ones(u
         f"create table if not exists {user.schema}.audit (at timestamp) using parquet",
         f"insert into {user.schema}.other select * from {user.schema}.staged",
     ]
-    by_expression = RECOMMENDED | {"loaded_at": "load * 100L + second"}
+    by_expression = {"loaded_at": "load * 100L + second"}
     user.models(
-        ordered_versions=final_config()
-        + call("resequence", repr(table), **ORDER | RECOMMENDED | {"sequence": "order_id"}),
+        ordered_versions=final_config() + call("resequence", repr(table), **ORDER | {"sequence": "order_id"}),
         after_hook=merged_by("_row_key", pre_hook=hooks, on_schema_change="append_new_columns")
         + call("resequence", f"'{user.schema}.other'", **ORDER | by_expression, bake_time="10m"),
     )
@@ -168,7 +269,7 @@ def test_incremental_models_read_the_rows_of_a_pre_hook_and_forget_erased_ones(u
     ]
 
 
-def test_incremental_models_follow_text_and_warn_of_a_load_in_the_future(user):
+def test_incremental_models_follow_text_and_a_load_in_the_future(user):
     columns, now = "id int, n int, second int, load bigint, text string", int(time.time() * 1000)
     table = user.append("events", columns, [(1, 1, 0, now, "9.5"), (2, 1, 0, 2 * now, "9.5")])
     state = {"key": "id", "order_by": "n"}
@@ -180,20 +281,23 @@ def test_incremental_models_follow_text_and_warn_of_a_load_in_the_future(user):
     user.models(
         of_days=call("latest_state", table, **state, loaded_at="string(date_from_unix_date(n))", lookback=2),
         of_now=final_config() + call("resequence", table, **ORDER | {"loaded_at": "string(now())"}),
+        moving=call(
+            "resequence", table, number="n", arrived_at="now() - interval 5 minutes", store=FILE_FORMAT
+        ),
     )
     errors = user.errors("run")
     assert "lookback is 2, but it must be a duration" in errors.pop("of_days")
-    assert "loaded_at is the time of this query" in errors.pop("of_now")
+    for name in ("of_now", "moving"):
+        assert "computed from the current time" in errors.pop(name)
     assert errors == {}
-    for name in ("of_days", "of_now"):
+    for name in ("of_days", "of_now", "moving"):
         (user.root / f"models/{name}.sql").unlink()
 
     rows = [(2, 1, 0, 2 * now, "9.5"), (1, 1, 1, now + 1, "9.75"), (1, 2, 0, now + 2, "8.5"), (3, 1, 0, now + 3, "10")]  # fmt: skip
     user.replace("events", columns, rows)
     user.dbt("run")
-    (warning,) = user.log
-    assert "of_epoch: The newest load looks like an epoch time far in the future" in warning
-    assert user.rows("select id, n, second from {s}.of_text order by id") == [(1, 1, 1), (2, 1, 0), (3, 1, 0)]
+    for name in ("of_text", "of_epoch"):
+        assert user.rows(f"select id, n from {{s}}.{name} order by id") == [(1, 2), (2, 1), (3, 1)]
     assert user.rows("select text, verdict from {s}.ordered where id <> 2 order by text") == [
         ("10", "released"),
         ("8.5", "released"),

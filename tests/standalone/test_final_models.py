@@ -1,9 +1,10 @@
-"""resequence with loaded_at in a team's project: the manual's models, edits, mistakes and concurrent runs."""
+"""Final verdicts in a team's project: the manual's models, edits, mistakes and concurrent runs."""
 
 import json
 import shutil
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from uuid import uuid4
 
 import pytest
 import yaml
@@ -32,16 +33,17 @@ PINNED = {
     "tiebreak": 201819875,
     "clock_us": 60_000_000,
     "load_type": "int",
-    "first_load": 1,
-    "first_load_rows": 3,
-    "previous_load": 1,
+    "input": -29724137041,
+    "model_rows": 3,
 }
 
 
 def merge(user, model, query):
     predicate = "and stored.verdict = 'pending'" * (FILE_FORMAT == "delta")
+    view = f"new_{uuid4().hex}"
+    user.spark.sql(f"create temporary view {view} as {query}")
     user.rows(
-        f"merge into {{s}}.{model} as stored using ({query}) as new on stored._row_key = new._row_key {predicate}"
+        f"merge into {{s}}.{model} as stored using {view} as new on stored._row_key = new._row_key {predicate}"
         " when matched then update set * when not matched then insert *"
     )
 
@@ -54,12 +56,12 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     properties["models"][0] |= contract["models"][0]
     (user.root / "models/tests.yml").write_text(yaml.safe_dump(properties))
     table = user.append("raw", COLUMNS, [(7, 1, "a", 1), (7, 3, "b", 1)]).strip("'")
-    user.models(order_events=f"select *, now() as received_at from {table}")
+    user.models(order_events=f"select *, timestamp_seconds(load_id) as received_at from {table}")
     user.dbt("run", "--select", "+consumer")
 
     user.append("raw", COLUMNS, [(7, 2, "c", 2), (7, 3, "b", 2), (8, 2, "d", 2)])
     user.models(
-        order_events=f"select order_id, version, upper(status) as status, load_id, now() as received_at from {table}"
+        order_events=f"select order_id, version, upper(status) as status, load_id, timestamp_seconds(load_id) as received_at from {table}"
     )
     assert [one.status for one in user.dbt("build")].count("pass") == 5
     assert user.log == []
@@ -90,7 +92,7 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
     user.models(ordered=final_config() + model())
     user.dbt("run", "--sample", "1 day")
     (volatile,) = user.compiled(model(loaded_at="now()"))
-    with pytest.raises(Exception, match="loaded_at is the time of this query"):
+    with pytest.raises(Exception, match="computed from the current time"):
         user.rows(volatile)
     assert user.rows("select * from {s}.ordered") == []
     user.models(ordered=final_config() + model(arrived_at="load_id"))
@@ -116,7 +118,7 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
     for text, said in [
         (final_config() + model(start=0), "The argument start of ordered has changed"),
         (final_config() + model(as_of="1970-01-01T00:00:59Z"), "the clock never goes back"),
-        (merged_by("_row_key") + model(loaded_at=None), "loaded_at is missing, but"),
+        (merged_by("_row_key") + model(loaded_at=None), "store is missing, but"),
         (
             final_config() + f"select * from ({model()}) where verdict = 'released'",
             "must store all of the macro's rows",

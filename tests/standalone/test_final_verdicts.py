@@ -1,4 +1,4 @@
-"""resequence with loaded_at, run after run, compared with the oracle."""
+"""Final verdicts under both rules, run after run, compared with the oracle."""
 
 import random
 from collections import Counter
@@ -14,12 +14,16 @@ LOOKBACK = 3
 # The bake time of each run, in seconds.
 CHANGING = {"shorter": [8, 8, 1, 1, 1], "longer": [1, 6, 6, 0, 2]}
 CASES = RULES | dict.fromkeys(CHANGING, RULES["both"])
+CASES |= {f"{name}_strict": rule | {"strict_bake_time": True} for name, rule in CASES.items()}
+CHANGING |= {f"{name}_strict": seconds for name, seconds in CHANGING.items()}
+IN_CI = ["shorter", "auto_strict"]
 
 
 def draw_runs(name):
     """The rows that land before each run. Some land early or late, in an earlier load, or twice. The last run has none."""
     draw, runs = random.Random(name), [[] for _ in CLOCKS]
-    for event in draw_events(name if name in RULES else "both", 200):
+    rule = name.removesuffix("_strict")
+    for event in draw_events(rule if rule in RULES else "both", 200):
         on_time = sum(clock < event.second for clock in CLOCKS)
         for _ in range(draw.choice([1] * 9 + [2])):
             run = min(max(on_time + draw.choice([0] * 7 + [-1, 1, 1]), 0), len(CLOCKS) - 2)
@@ -42,6 +46,8 @@ def catch_mutants(user, wanted):
         "released_count + accepted_count": "accepted_count",
         "or is_new or": "or stored is null or",
         "when last_number is null": "when true",
+        "when number > ending.number then": "when number > ending.number and arrival >= ending.arrival then",
+        "arrived_us)\n            end as waits_until_us": "0)\n            end as waits_until_us",
     }.items():
         assert old in query
         found = user.rows(f"select {VERDICTS} from ({query.replace(old, new)}) union all select {VERDICTS} from {{s}}.shorter where verdict <> 'pending'")  # fmt: skip
@@ -52,7 +58,7 @@ def delete_old_rows(user, name):
     (statement,) = (
         one for one in blocks(read("docs/model/final-verdicts.md"), "sql") if "then delete" in one
     )
-    for old, new in {"ordered_versions": f"{{s}}.{name}", "order_events": f"{{s}}.{name}_input", "order_id": "id", "load_id": "load"}.items():  # fmt: skip
+    for old, new in {"ordered_versions": f"{{s}}.{name}", "order_events": f"{{s}}.{name}_input", "order_id": "id", "received_at": "load"}.items():  # fmt: skip
         statement = statement.replace(old, new)
     count = f"select count(release_position) from {{s}}.{name}"
     before = user.rows(count)
@@ -63,9 +69,9 @@ def delete_old_rows(user, name):
 @pytest.mark.parametrize(
     "names",
     [
-        ["shorter", "auto"],
+        IN_CI,
         pytest.param(
-            ["longer", *(name for name in RULES if name != "auto")], marks=pytest.mark.long(part="standalone")
+            [name for name in CASES if name not in IN_CI], marks=pytest.mark.long(part="standalone")
         ),
     ],
 )

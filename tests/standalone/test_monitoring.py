@@ -23,11 +23,11 @@ models:
 def test_a_model_shows_what_it_did(user):
     def land(load):
         rows = [
-            (load, one["parcel"], int(one["scan"]), one["is_delivery"] == "true", HALF_PAST_NOON - 60 * int(one["minutes_ago"]))
+            (one["parcel"], int(one["scan"]), one["received_at"] + "Z")
             for one in csv.DictReader((PACKAGE / "example/seeds/parcel_scans.csv").read_text().splitlines())
             if int(one["load_id"]) == load
-        ]  # fmt: skip
-        user.replace("scans", "load_id int, parcel string, scan int, is_delivery boolean, second int", rows)
+        ]
+        user.replace("landed", "parcel string, scan int, at string", rows)
 
     def explain(arguments):
         return (
@@ -37,19 +37,19 @@ def test_a_model_shows_what_it_did(user):
             str({"model": "ordered_scans"} | arguments),
         )
 
-    (hook, trade_off), (counts, late) = blocks(PAGE, "sql"), blocks(PAGE, "text")
+    (trade_off,), (counts, late) = blocks(PAGE, "sql"), blocks(PAGE, "text")
     user.models(
-        landed_scans=f"select *, timestamp_seconds(second) as received_at from {user.schema}.scans",
-        ordered_scans=hook + blocks(read("README.md"), "sql")[0],
+        scans=f"select *, timestamp(at) as received_at from {user.schema}.landed",
+        ordered_scans=blocks(read("README.md"), "sql")[0],
     )
     (user.root / "models/tests.yml").write_text(TESTS)
     land(1)
     user.dbt("run")
     land(2)
     assert sorted(user.errors("build")) == ["recently", "strict"]
-    assert user.log == [counts.strip()]
+    assert user.counts == counts.splitlines()
     user.dbt("run-operation", "resequencer.print_run_counts", "--args", "model: ordered_scans")
-    assert user.log == [counts.strip()]
+    assert user.log == counts.splitlines()
 
     user.dbt(*explain({"sequence": "B", "number": 2}))
     assert user.log == late.splitlines()
@@ -87,4 +87,4 @@ def test_a_model_shows_what_it_did(user):
     assert user.rows(f"select message_count from ({given})") == [(3,)] * 3
     land(3)
     user.dbt("run", "--select", "ordered_scans")
-    assert user.log == ["ordered_scans: no new or pending rows."]
+    assert user.counts == ["ordered_scans: no new or pending rows."]

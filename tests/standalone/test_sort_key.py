@@ -9,7 +9,7 @@ from tests.oracle.contract import Arrival, Ruleset, Run
 from tests.oracle.simulator import newest_clocks, simulate, with_remembered_ids
 from tests.support.final_runs import SECOND, VERDICTS, assert_equal, effective_arrivals, trade_off_of
 from tests.support.manual import blocks, first_table, read
-from tests.support.user_project import call, final_config, merged_by
+from tests.support.user_project import FILE_FORMAT, call, merged_by
 
 PAGE = read("docs/model/sort-key.md")
 COLUMNS = "place int, id string, key bigint, second int, message string, load_id int"
@@ -38,11 +38,14 @@ def draw_runs(seed):
     return runs
 
 
-def by_the_oracle(runs, bake_seconds, has_ids=True):
+def by_the_oracle(runs, bake_seconds, has_ids=True, is_strict=True):
     """The verdicts after each run."""
     clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in runs], time.time() * SECOND)
     changes = [None if now == before else now * SECOND for before, now in zip([bake_seconds[0], *bake_seconds], bake_seconds, strict=False)]  # fmt: skip
-    ruleset, tables = Ruleset(key_type="long", bake_time_us=bake_seconds[0] * SECOND), defaultdict(list)
+    ruleset, tables = (
+        Ruleset(key_type="long", bake_time_us=bake_seconds[0] * SECOND, strict_bake_time=is_strict),
+        defaultdict(list),
+    )
     for id_ in {row[1] for rows in runs for row in rows}:
         landed = [[row for row in rows if row[1] == id_] for rows in runs]
         arrivals = [
@@ -85,14 +88,15 @@ def test_sorted_keys_agree_with_the_oracle_and_mutants_do_not(user):
         assert Counter(map(tuple, verdicts(queries[0].replace(old, new)))) != Counter(with_ids), old
 
 
-def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user):
+@pytest.mark.parametrize("is_strict", [False, pytest.param(True, marks=pytest.mark.long(part="standalone"))])
+def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user, is_strict):
     runs, settled = draw_runs("final"), set()
-    wanted = by_the_oracle(runs, BAKE_SECONDS)
+    wanted = by_the_oracle(runs, BAKE_SECONDS, is_strict=is_strict)
     for run, bake_seconds in enumerate(BAKE_SECONDS):
         kept = [row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in runs[run] or row[-1] > 11]  # fmt: skip
         table = user.replace("readings", COLUMNS, kept)
         arguments = ARGUMENTS | {"sort_key": "key", "message_id": "message", "bake_time": f"{bake_seconds}s"}
-        user.models(ordered=final_config() + call("resequence", table, **arguments, loaded_at="load_id", lookback="all"))  # fmt: skip
+        user.models(ordered=call("resequence", table, **arguments, loaded_at="load_id", store=FILE_FORMAT, strict_bake_time=is_strict))  # fmt: skip
         user.dbt("run")
         assert_equal(user.rows(f"select {VERDICTS} from {{s}}.ordered"), wanted[run], run)
         now_settled = set(user.rows("select * from {s}.ordered where verdict <> 'pending'"))
@@ -123,7 +127,7 @@ def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user):
         " from {s}.ordered group by id order by id"
     )
     statement = blocks(PAGE, "sql")[1].replace("ordered_readings", "{s}.ordered").replace("sensor", "id")
-    user.rows(statement.replace("from readings", "from {s}.readings"))
+    user.rows(statement.replace("from readings", "from {s}.readings").replace("received_at", "load_id"))
     assert len(user.rows("select * from {s}.ordered where verdict <> 'pending'")) < len(settled)
     assert user.rows(status) == before
 
@@ -132,10 +136,14 @@ def test_the_manual_s_readings_are_ordered_by_time(user):
     header, *rows = first_table(PAGE)
     values = ", ".join(f"('{id_}', timestamp '2026-01-31 {one}:00', timestamp '2026-01-31 {other}:00')" for id_, one, other, *_ in rows)  # fmt: skip
     model = blocks(PAGE, "sql")[0]
-    whole = model[model.index("{{ resequencer") :].replace(", loaded_at='load_id', lookback='all'", "")
+    whole = model.replace("store='delta'", "as_of='newest'")
+    readings = f"select 's' as sensor, * from values {values} as given (reading_id, measured_at, received_at)"
+    # Another sensor moves the clock of the first run.
+    first = f"{readings} where reading_id in ('a', 'c') union all select 't', 'x', now(), timestamp '2026-01-31 12:08:00'"
+    user.models(readings=first, ordered=model)
+    user.dbt("run")
     user.models(
-        readings=f"select 's' as sensor, 1 as load_id, * from values {values} as given (reading_id, measured_at, received_at)",
-        ordered=model,
+        readings=readings,
         merged=merged_by("_row_key") + whole,
         status=whole.replace(".resequence(", ".sequence_status("),
         gaps=call("gaps_of_verdicts", "ref('ordered')", sequence="sensor"),
@@ -148,7 +156,15 @@ def test_the_manual_s_readings_are_ordered_by_time(user):
 
     shown = ", ".join(f"nvl(date_format({name}, 'HH:mm'), '')" if name.endswith("_at") else f"nvl(string({name}), '')" for name in header)  # fmt: skip
     for name in ("ordered", "merged"):
-        assert list(map(list, user.rows(f"select {shown} from {{s}}.{name} order by received_at"))) == rows
+        assert (
+            list(
+                map(
+                    list,
+                    user.rows(f"select {shown} from {{s}}.{name} where sensor = 's' order by received_at"),
+                )
+            )
+            == rows
+        )
     assert user.rows("select date_format(highest_released, 'HH:mm'), released_count, next_expected from {s}.status") == [("12:02", 2, None)]  # fmt: skip
 
 

@@ -1,6 +1,8 @@
 """Incremental state tables whose loads are skipped, corrected or taken back."""
 
 import json
+import random
+import re
 from datetime import datetime, timedelta
 
 from tests.support.change_events import debezium, event
@@ -19,43 +21,61 @@ def add_tests(user, **arguments_by_model):
     (user.root / "models/tests.yml").write_text(json.dumps({"models": models}))
 
 
-def test_no_load_is_skipped_silently_by_an_incremental_model(user):
+def test_an_incremental_model_skips_a_load_only_with_a_lookback(user):
     numbered, timed = "id int, n int, gone boolean, load int", "id int, n int, load timestamp"
     now = datetime.now()
     changes = user.append("changes", numbered, [(1, 1, False, 0), (2, 1, True, 500), (3, None, True, 500)])
     ahead = user.append(
         "ahead", timed, [(1, 1, now - timedelta(minutes=5)), (2, 1, now + timedelta(hours=2))]
     )
-    single = user.append("single", "id int, n int, load int", [(1, 1, 500)])
+    cte = f"with own as (select * from {user.schema}.changes) "
     user.models(
-        after_one_load=merged_by("id") + call("latest_state", single, **STATE),
-        restarted=merged_by("id")
-        + call("latest_state", changes, **STATE, deleted_when="gone", columns=["n"]),
+        by_default=call("latest_state", changes, **STATE, store=FILE_FORMAT),
+        of_cte=cte + call("latest_state", "'own'", **STATE, store=FILE_FORMAT),
+        limited=merged_by("id")
+        + call("latest_state", changes, **STATE, deleted_when="gone", columns=["n"], lookback=0),
         future=merged_by("id") + call("latest_state", ahead, **STATE, lookback="1h"),
     )
     add_tests(
         user,
-        restarted=STATE | {"input": f"{user.schema}.changes"},
+        limited=STATE | {"input": f"{user.schema}.changes"},
         future=STATE | {"input": f"{user.schema}.ahead"},
     )
     user.dbt("run")
     (said,) = user.log
-    assert "restarted: A delete has no value in n" in said
+    assert "limited: A delete has no value in n" in said
 
-    user.replace(
-        "changes", numbered, [(1, 1, False, 0), (2, 1, False, 500), (1, 2, False, 0), (4, 1, False, 7)]
-    )
+    # In load 0, a new row takes the place of a deleted one.
+    user.replace("changes", numbered, [(2, 1, False, 500), (1, 2, False, 0), (4, 1, False, 7)])
     user.replace("ahead", timed, [(1, 2, now), (3, 1, now)])
-    user.append("single", "id int, n int, load int", [(1, 2, 0), (2, 1, 500)])
-    errors = user.errors("build")
-    after_one_load, said = sorted(user.log)
-    assert "after_one_load: The run skips 1 new rows, because their load is below 500" in after_one_load
-    assert "restarted: The run skips 1 new rows, because their load is below 500" in said
-    ((test, message),) = errors.items()
-    assert "no_load_skipped_restarted" in test
+    ((test, message),) = user.errors("build").items()
+    assert "no_load_skipped_limited" in test
     assert message.startswith("Got 2 results"), "loads 0 and 7"
+    for name in ("by_default", "of_cte"):
+        assert user.rows(f"select id, n from {{s}}.{name} order by id") == [(1, 2), (2, 1), (3, None), (4, 1)]
     assert user.rows("select id, n from {s}.future order by id") == [(1, 2), (2, 1), (3, 1)]
-    assert user.rows("select is_deleted, is_tied from {s}.restarted where id = 2") == [(False, False)]
+    assert user.rows("select is_deleted, is_tied from {s}.limited where id = 2") == [(False, False)]
+
+
+def test_incremental_models_find_late_loads_and_read_few_others_again(user):
+    draw, columns = random.Random(1), "id int, n int, load bigint"
+    rows = [(draw.randrange(300), n, 1_772_445_600_000 + 1000 * n) for n in range(3000)]
+    # Each run lands 600 rows, but withholds a few of them for later runs. The input keeps those of three runs.
+    runs = {row: min(row[1] // 600 + draw.choice([0] * 200 + [1, 2]), 4) for row in rows}
+    for run in range(5):
+        landed = [row for row in rows if runs[row] <= run]
+        table = user.replace("changes", columns, [row for row in landed if row[1] >= 600 * (run - 2)])
+        user.models(periods=call("state_history", table, **STATE, store=FILE_FORMAT))
+        user.dbt("run")
+        assert sorted(user.rows("select id, n, load from {s}.periods")) == sorted(landed)
+    assert user.rows(
+        "select count_if(contains(_last_run, 'checksums')) between 1 and 3 from {s}.periods"
+    ) == [(True,)]
+
+    user.replace("changes", columns, [row for row in rows if row[1] >= 1250] + [(7, 5000, rows[2900][2])])
+    (read_rows,) = re.findall(r"\.changes where (.*)", user.dbt("run")[0].node.compiled_code)[:1]
+    assert user.rows("select max(n) from {s}.periods") == [(5000,)]
+    assert 0 < len(user.rows(f"select * from {{s}}.changes where {read_rows}")) < 900
 
 
 def test_data_is_taken_back_from_an_incremental_model(user):
@@ -107,7 +127,7 @@ def test_an_incremental_model_of_many_partitions_in_a_shared_log_stays_small(use
         "truncate_scope": "own_table",
     }
     source = debezium(events, **arguments, follow_all_loads=True)
-    user.models(orders=merged_by("id") + call("latest_state", source, loaded_at="load"))
+    user.models(orders=merged_by("id") + call("latest_state", source, loaded_at="load", lookback=0))
     add_tests(user, orders={"input": f"{user.schema}.events", "loaded_at": "load", "debezium": arguments})
     user.dbt("run")
     assert user.rows("select avg(length(_last_run)) < 2000, max(_last_load) from {s}.orders") == [(True, 9)]

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from tests.support.change_events import debezium, event
-from tests.support.user_project import call, merged_by
+from tests.support.user_project import FILE_FORMAT, call, merged_by
 
 PINNED = Path(__file__).with_name("stored_by_0_6.jsonl")
 CHANGES = [
@@ -23,7 +23,7 @@ EVERY_ARGUMENT = ROWS | {
 }  # fmt: skip
 HISTORY = ["id", "version_number"]
 STORED = "_checksum, _definition, _remembered, _last_run, _last_load"
-LATER_KEYS = {"order_types", "first_load", "first_load_rows"}
+LATER_KEYS = {"order_types"}
 
 
 def of_release_0_6(row):
@@ -71,7 +71,11 @@ def test_incremental_models_store_the_pinned_values(user):
 
 
 @pytest.mark.parametrize(
-    "release", ["741ba59a", pytest.param("cc338f32", marks=pytest.mark.long(part="standalone"))]
+    "release",
+    [
+        "96a43fea",
+        *(pytest.param(one, marks=pytest.mark.long(part="standalone")) for one in ("741ba59a", "cc338f32")),
+    ],
 )
 @pytest.mark.parametrize(
     "names",
@@ -80,7 +84,7 @@ def test_incremental_models_store_the_pinned_values(user):
         pytest.param(["of_cte", "mirror_periods"], marks=pytest.mark.long(part="standalone")),
     ],
 )
-def test_incremental_models_of_earlier_releases_continue_from_their_cursor(user, names, release):
+def test_incremental_models_of_earlier_releases_continue(user, names, release):
     land(user)
     ordered = call("resequence", "'pinned.changes'", sequence="id", number="n", arrived_at="timestamp_seconds(load)")  # fmt: skip
     models = typical_models() | {"ordered": merged_by("_row_key") + ordered}
@@ -88,7 +92,14 @@ def test_incremental_models_of_earlier_releases_continue_from_their_cursor(user,
     with user.release(release):
         user.dbt("run")
 
-    # A run that read the whole input again would find the rows of load 0.
+    # Load 0 commits late. `latest` leaves it out with its lookback, and `mirror` has the argument store in place of its config.
+    edits = {
+        "latest": models["latest"].replace("loaded_at=", "lookback=0, loaded_at="),
+        "mirror": models["mirror"]
+        .replace(merged_by("id"), "")
+        .replace("loaded_at=", f"store={FILE_FORMAT!r}, loaded_at="),
+    }
+    user.models(**{name: edits[name] for name in names if name in edits})
     user.rows("insert into pinned.changes values (1, 3, 'U', null, 'same', 3), (9, 1, 'U', null, null, 0)")
     later = event("u", 40, sent=4, id=1, bio="__debezium_unavailable_value", total="AA==")
     user.rows(f"insert into pinned.events values ('{later}', 3), ('{event('c', 41, id=9)}', 0)")
@@ -97,10 +108,10 @@ def test_incremental_models_of_earlier_releases_continue_from_their_cursor(user,
         assert plan.count("WithCTE") <= 1, "Spark 4.1 confuses nested CTEs, but only in a new process"
     for name, query, rows in [
         ("latest", "select id, n, email, bio from {} where not is_deleted", [(1, 3, "a@x", "long")]),
-        ("mirror", "select id, bio, int(total) from {}", [(1, "long", 0), (2, "b", None)]),
+        ("mirror", "select id, bio, int(total) from {}", [(1, "long", 0), (2, "b", None), (9, None, None)]),
         ("ordered", "select n, release_position from {} where id = 1", [(1, 1), (2, 2), (3, 3)]),
         ("of_cte", "select id, n from {}", [(1, 3), (2, 3), (9, 1)]),
-        ("periods", "select n, email from {} where id <> 2", [(1, "a@x"), (2, "a@x"), (3, "a@x")]),
+        ("periods", "select n, email from {} where id <> 2", [(1, "a@x"), (1, None), (2, "a@x"), (3, "a@x")]),
         (
             "mirror_periods",
             "select version_number, text from {} where id = 1",
@@ -108,4 +119,4 @@ def test_incremental_models_of_earlier_releases_continue_from_their_cursor(user,
         ),
     ]:
         if name in names:
-            assert user.rows(query.format("{s}." + name) + " order by 1") == rows
+            assert user.rows(query.format("{s}." + name) + " order by 1, 2 desc") == rows

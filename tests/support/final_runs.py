@@ -18,7 +18,11 @@ def tables_after_runs(rule, runs, clocks_us, bake_times=None):
     changes = [
         None if bake == before else bake for before, bake in zip([bakes[0], *bakes], bakes, strict=False)
     ]
-    ruleset = Ruleset(start=rule.get("start", 1), bake_time_us=bakes[0])
+    ruleset = Ruleset(
+        start=rule.get("start", 1),
+        bake_time_us=bakes[0],
+        strict_bake_time=rule.get("strict_bake_time", False),
+    )
     tables = [defaultdict(list) for _ in runs]
     for id_ in {row[1] for rows in runs for row in rows}:
         landed = [[row for row in rows if row[1] == id_] for rows in runs]

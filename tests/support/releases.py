@@ -16,7 +16,7 @@ from tests.support.reporting import count_runs
 from tests.support.warm_spark import ATTACH, warm_spark
 
 FORMAT_1, FORMAT_2, RELEASE_0_3, RELEASE_0_4 = "1c889d8", "10a48da", "7e7ca519", "d0ceab48"
-RELEASE_0_5, RELEASE_0_6, NEWEST = "4a1f08d4", "cc338f32", "741ba59a"
+RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, NEWEST = "4a1f08d4", "cc338f32", "741ba59a", "96a43fea"
 # Of today's profile a release keeps only these settings. They change no result, and format 1 plans for minutes without them.
 PLANS_LESS = {
     "spark.sql.constraintPropagation.enabled", "spark.sql.optimizer.dynamicPartitionPruning.enabled",

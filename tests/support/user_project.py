@@ -1,6 +1,7 @@
 """A user's project on stock dbt-spark, with only `standalone/` installed. It shares this process's Spark."""
 
 import os
+import re
 import subprocess
 from contextlib import contextmanager
 from pathlib import Path
@@ -14,6 +15,7 @@ from tests.support.reporting import count_runs
 
 PACKAGE = Path(__file__).resolve().parents[2] / "standalone"
 FILE_FORMAT = os.environ.get("RESEQUENCER_TEST_FORMAT", "delta")
+COUNTS = re.compile(r"\w+(, run \d+: |: no new or pending rows|: [\d,]+ pending rows? wait)")
 
 
 def call(macro, relation, **arguments):
@@ -28,7 +30,7 @@ def merged_by(key, **more):
 
 
 def final_config():
-    """The config that the manual recommends for final verdicts."""
+    """The written-out config of final verdicts, for a call without `store`."""
     predicates = ["DBT_INTERNAL_DEST.verdict = 'pending'"] * (FILE_FORMAT == "delta")
     return merged_by("_row_key", partition_by="verdict", incremental_predicates=predicates)
 
@@ -104,13 +106,15 @@ class UserProject:
         folders = ["--project-dir", str(self.root), "--profiles-dir", str(self.root)]
         quiet = ["--log-level", "none", "--log-level-file", "none"]
         quiet += ["--no-write-json"] * ("--write-json" not in arguments)
-        self.log, self._operation_error = [], ""
+        self.log, self.counts, self._operation_error = [], [], ""
         # dbt unregisters the bundled adapter, which later tests look up.
         with patch.dict(FACTORY.adapters):
             return dbtRunner(callbacks=[self._note]).invoke([*quiet, *arguments, *folders])
 
     def _note(self, event):
-        if event.info.name in ("JinjaLogWarning", "JinjaLogInfo", "PrintEvent"):
+        if event.info.name == "JinjaLogInfo" and COUNTS.match(event.info.msg):
+            self.counts.append(event.info.msg)
+        elif event.info.name in ("JinjaLogWarning", "JinjaLogInfo", "PrintEvent"):
             self.log.append(event.info.msg)
         elif event.info.name == "RunningOperationCaughtError":
             self._operation_error = event.info.msg

@@ -59,6 +59,8 @@ settings:
 
   resequencer__as_of: {kind: timestamp, choices: [now, newest], default: now, never_null: true, one_run: true,
     about: "The run's clock. `newest` is the latest `arrived_at` that is not in the future."}
+  resequencer__expired_rows: {kind: choice, choices: [drop, keep], one_run: true, gives: [], unset: the refresh stops,
+    about: "What a full refresh of your own models does with stored rows that their input no longer has."}
   resequencer__max_skipped_ranges: {kind: integer, least: 1, default: 1000,
     about: "How many ranges of skipped numbers each sequence remembers."}
   resequencer__max_undecodable: {kind: integer, least: 0, default: 1000, see: inputs#bad-records,

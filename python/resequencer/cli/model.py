@@ -48,7 +48,7 @@ def model_node(name: str | None, for_dbt: Sequence[str]) -> tuple[Any, Any]:
         return parsed.result, models[name]
     mistake = "This project has no ledger." if name is None else f"{name!r} is no model of final verdicts."
     if not models:
-        raise CommandError(f"{mistake} No model here calls resequencer.resequence with loaded_at.")
+        raise CommandError(f"{mistake} No model here calls resequencer.resequence with store.")
     raise CommandError(f"{mistake} Give --model with one of: {_listed(models)}.")
 
 

@@ -41,6 +41,7 @@ def page(tables: Tables, made_at: datetime, origin: Origin) -> str:
         if settings
         else None,
         "model": origin.model,
+        "are_upper_bounds": origin.model is not None and not origin.settings.get("strict_bake_time"),
         "caveats": caveats(tables),
         "stuck_count": tables.stuck_count,
         "advice_note": advice_note(tables, origin),

@@ -18,7 +18,7 @@ macros:
       - *prefix
       - &fail {name: fail_on_difference, type: bool, description: Whether a difference fails the operation after the report.}
   - name: preview_verdicts
-    description: "Operation: judges the stored rows of a model of resequence with loaded_at by its edited arguments, and prints the changes."
+    description: "Operation: judges the stored rows of a model of final verdicts by its edited arguments, and prints the changes."
     arguments:
       - {name: model, type: string, description: The model's name.}
       - {name: old, type: "optional[string]", description: "The stored table, with its schema. The default is this target's."}

@@ -1,8 +1,3 @@
-{% macro note_arguments(arguments) -%}
-    {#- Keeps the arguments of final verdicts in the model's meta. preview_verdicts reads them, and state:modified compares them. -#}
-    {%- do config(meta={'resequencer_arguments': arguments}) if not execute and model.resource_type == 'model' -%}
-{%- endmacro %}
-
 {% macro pairs_of_preview(table, given) -%}
     {#-
         Judges the stored rows again with the `given` arguments. Each row keeps its effective arrival, and the clock stays.
@@ -11,10 +6,10 @@
     {%- set names = resequencer.verdict_names(given.prefix) -%}
     {%- set types = resequencer.types_of_columns(table) -%}
     {%- do resequencer.check_argument(
-        names.last_run in types, 'old', table | string, 'a model of resequence with loaded_at and the same prefix'
+        names.last_run in types, 'old', table | string, 'a model of final verdicts with the same prefix'
     ) -%}
     {%- set row_key = resequencer.stored_row_key(table, names) -%}
-    {%- set rule = resequencer.with_input_types(resequencer.ordering_rule(table, as_of=none, **given), table, types) -%}
+    {%- set rule = resequencer.with_input_types(resequencer.ordering_rule(table, **given), table, types) -%}
     {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
     {%- set stored = resequencer.newest_verdict_run(table, names) -%}
 
@@ -37,13 +32,16 @@
         tiebreak=arrival_order,
         clock={'constant': 'timestamp_micros(' ~ (stored.clock_us or 0) ~ ')'}
     ) -%}
-    {%- set new = resequencer._replay(table, replayed, names, row_key) -%}
 
-    {#- Verdicts from under an earlier bake time would differ without any edit. So both sides are judged again. -#}
+    {#-
+        Stored verdicts depend on when runs happened, and on earlier bake times. So for a new bake time, both sides replay strict timers.
+        Any other edit is judged as a full refresh would judge it.
+    -#}
     {%- set hashes = resequencer.hashes_of_rule(table, rule) -%}
-    {%- set is_replayed = stored.timers_from_us is not none and stored.definition == hashes.definition
+    {%- set is_replayed = (stored.timers_from_us is not none or not rule.is_strict) and stored.definition == hashes.definition
         and stored.tiebreak_hash in [none, hashes.tiebreak_hash] -%}
-    {%- set old = resequencer._replay(table, dict(replayed, bake_us=stored.bake_us), names, row_key) if is_replayed -%}
+    {%- set new = resequencer._replay(table, dict(replayed, is_strict=rule.is_strict or is_replayed), names, row_key) -%}
+    {%- set old = resequencer._replay(table, dict(replayed, is_strict=true, bake_us=stored.bake_us), names, row_key) if is_replayed -%}
     {%- set pairs -%}
         {%- if is_replayed %}
         select message, earlier.outcome as old, edited.outcome as new

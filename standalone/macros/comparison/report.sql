@@ -29,7 +29,10 @@
     {%- set preview = resequencer.pairs_of_preview(old, given) -%}
     {%- set notes = ['Old: `' ~ old.replace('`', '') ~ '`. New: its rows, judged again with the arguments of `' ~ model ~ '`.'] -%}
     {%- if preview.is_replayed -%}
-        {%- do notes.append('The bake time has changed before, so the old side is judged again, too, with the newest stored one.') -%}
+        {%- do notes.append(
+            'Both sides replay strict timers, the old one with the stored bake time.'
+            ~ ('' if given.strict_bake_time else ' Their late counts are upper bounds for a punctual loader.')
+        ) -%}
     {%- endif -%}
     {%- do resequencer._print_report(resequencer.counts_of_pairs(preview.pairs), notes, fail_on_difference) -%}
 {%- endmacro %}

@@ -1,35 +1,23 @@
 {#- The arguments loaded_at and lookback. loads.sql describes a load. -#}
 
-{% macro check_cursor_arguments(loaded_at, lookback, takes_all=false) -%}
+{% macro checked_lookback(loaded_at, lookback) -%}
+    {#- Checks both arguments, and returns the lookback with its default. -#}
     {%- do resequencer.check_sql_argument('loaded_at', loaded_at) -%}
-    {%- if lookback is not none -%}
-        {%- do resequencer.check_argument(loaded_at, 'loaded_at', none, 'given with lookback') -%}
-        {%- do resequencer.check_argument(
-            resequencer.lookback_in(lookback, 'string') is not none or (takes_all and lookback == 'all'), 'lookback', lookback,
-            ("'all', " if takes_all else '') ~ "a duration such as '10m', or a whole number"
-        ) -%}
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro load_cursor(relation, loaded_at, lookback, stored_runs, follows_all_loads=false) -%}
-    {#- The stored_cursor, after a look at the input. With follows_all_loads, it passes the loads that give the model no row. -#}
-    {%- set input_type = resequencer.types_of_expressions(relation, [loaded_at] | select | list).get(loaded_at) -%}
-    {%- set cursor = resequencer.stored_cursor(loaded_at, lookback, stored_runs, input_type) -%}
-    {%- if not input_type or resequencer.is_partial_run() -%}{%- do return(cursor) -%}{%- endif -%}
-
-    {%- set found = resequencer.check_skipped_loads(relation, loaded_at, cursor) -%}
-    {%- do cursor.update(first_load=found.first_load, first_load_rows=found.first_load_rows) -%}
-    {%- do return(resequencer.cursor_up_to(cursor, found.newest_load) if follows_all_loads else cursor) -%}
+    {%- if lookback is none -%}{%- do return('all') -%}{%- endif -%}
+    {%- do resequencer.check_argument(loaded_at, 'loaded_at', none, 'given with lookback') -%}
+    {%- do resequencer.check_argument(
+        resequencer.lookback_in(lookback, 'string') is not none, 'lookback', lookback, "'all', a duration such as '10m', or a whole number"
+    ) -%}
+    {%- do return(lookback) -%}
 {%- endmacro %}
 
 {% macro stored_cursor(loaded_at, lookback, stored_runs, input_type) -%}
     {#-
-        The `cursor` of an incremental model. Each stored run has its `load`, `load_type`, `first_load` and `first_load_rows`.
+        The `cursor` of an incremental model. Each stored run has its `load` and its `load_type`.
           load              the newest stored load, or none
           input_type        the type of loaded_at, if it has been looked up
           type              the type of its loads (loads.sql), as far as it is known
-          unread_filter     the condition for the input rows that this run reads
-          first_load        the lowest load that the model has seen. first_load_rows counts the input's rows up to that load
+          unread_filter     the condition for the input rows that this run reads. With lookback='all', the caller adds older loads
           reached           the load to store, unless a row has a higher one
           has_passed_loads  whether that is higher than the stored one
     -#}
@@ -77,12 +65,11 @@
 
 {% macro _newest_run(stored_runs, input_type) -%}
     {#- Numbers, times and text have different units, so a cursor of one kind says nothing about another. -#}
-    {%- set newest = {'load': none, 'load_type': none, 'first_load': none, 'first_load_rows': none} -%}
+    {%- set newest = {'load': none, 'load_type': none} -%}
     {%- for run in stored_runs | rejectattr('load', 'none') -%}
         {%- set is_comparable = not input_type or resequencer._kind_of_load(input_type) == resequencer._kind_of_load(run.load_type) -%}
-        {%- set is_newer = newest.load is none or [run.load, run.first_load_rows or 0] > [newest.load, newest.first_load_rows or 0] -%}
-        {%- if is_comparable and is_newer -%}
-            {%- for name in newest | list -%}{%- do newest.update({name: run[name]}) -%}{%- endfor -%}
+        {%- if is_comparable and (newest.load is none or run.load > newest.load) -%}
+            {%- do newest.update(load=run.load, load_type=run.load_type) -%}
         {%- endif -%}
     {%- endfor -%}
     {#- Release 0.6.0 has stored times of up to a day ahead. The loads that such a time has hidden lie within the day before it. -#}

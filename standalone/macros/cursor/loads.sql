@@ -55,8 +55,8 @@
 
 {% macro time_of_query_error() -%}
     {%- do return(
-        'The argument loaded_at is the time of this query, so every run would store all rows again.'
-        ~ ' Fix: give a load time or a load number that is stored with each row.'
+        'The load of a row is computed from the current time, so every run would store all rows again.'
+        ~ ' Fix: give loaded_at a load time or a load number that is stored with each row.'
     ) -%}
 {%- endmacro %}
 
@@ -77,7 +77,7 @@
 
 {% macro lookback_in(lookback, type, load=0) -%}
     {#- The lookback in the unit of a load of this type, or none if it is of the other kind. Text with a number takes both. -#}
-    {%- if lookback is none -%}{%- do return(0) -%}{%- endif -%}
+    {%- if lookback == 'all' -%}{%- do return(0) -%}{%- endif -%}
     {%- set duration = resequencer.microseconds_of_duration(lookback) -%}
     {%- set distance = lookback | int if modules.re.fullmatch('[0-9]+', lookback | string) else none -%}
     {%- if not resequencer.is_text_load(type) -%}

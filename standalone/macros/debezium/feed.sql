@@ -31,6 +31,7 @@
         'input_types': resequencer._types_of_events,
         'unread_rows': resequencer._unread_events,
         'follows_all_loads': events.follow_all_loads,
+        'identity': resequencer._identity_of_events,
 
         'sort_key': resequencer.stored_event_order('_dbz_position', '_dbz_operation_rank', '_dbz_row', '_dbz_detail'),
         'origin': resequencer.stored_origin('_dbz_emitted_us', '_dbz_log', 'array(_dbz_table)'),
@@ -61,6 +62,11 @@
         {%- do types.update({column.name: column.spark_type, resequencer.quoted_name(column.name): column.spark_type}) -%}
     {%- endfor -%}
     {%- do return(types) -%}
+{%- endmacro %}
+
+{% macro _identity_of_events(spec) -%}
+    {#- The key and the position lie within the JSON, which is too wide to scan in each run. -#}
+    {%- do return([]) -%}
 {%- endmacro %}
 
 {% macro _unread_events(feed, previous_run) -%}

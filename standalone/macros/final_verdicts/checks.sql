@@ -4,7 +4,7 @@
         {%- if resequencer.is_building() -%}
             {%- do resequencer.warn_of_input(
                 "Verdicts are final only in an incremental model."
-                " Fix: add the config of docs/model/final-verdicts.md, or leave out loaded_at."
+                " Fix: give store='delta' and no other materialization, or leave out loaded_at."
             ) -%}
         {%- endif -%}
         {%- do return(none) -%}
@@ -14,7 +14,7 @@
     {%- set of_stored_rows = rule.sequence + rule.tiebreak + rule.message_id + [rule.number, rule.is_last, rule.total, rule.loaded_at] -%}
     {%- for sql in of_stored_rows if modules.re.search('(?i)\\b(_metadata[.]|input_file_\\w+ *[(])', sql | string) -%}
         {%- do exceptions.raise_compiler_error(
-            'With loaded_at, an argument cannot be ' ~ sql ~ '. Fix: select that as a column in the input, and give its name.'
+            'With final verdicts, an argument cannot be ' ~ sql ~ '. Fix: select that as a column in the input, and give its name.'
         ) -%}
     {%- endfor -%}
 

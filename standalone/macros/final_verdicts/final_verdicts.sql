@@ -1,8 +1,9 @@
-{% macro final_verdicts(relation, rule, previous_run) -%}
+{% macro final_verdicts(relation, rule, previous_run, guard) -%}
     {#-
-        resequence with loaded_at. The model's own rows are its state, and judged_rows has the ordering rules.
+        resequence with store or loaded_at. The model's own rows are its state, and judged_rows has the ordering rules.
           rule          the arguments (ordering_rule)
           previous_run  the stored clock, cursor and run number (previous_run.sql)
+          guard         the check of a full refresh, if the query must make it (refresh.sql)
         An open row is a new or a pending one. Only open rows are in the result, so dbt's merge changes no settled row.
     -#}
     {%- set names, cursor, run = previous_run.names, previous_run.cursor, previous_run.run + 1 -%}
@@ -54,7 +55,7 @@
 
     )
 
-    select * from _verdicts
+    {{ resequencer.last_select_of_verdicts(guard) }}
     )
 {%- endmacro %}
 

@@ -36,7 +36,16 @@
     _counted as (
 
         -- An edited input changes the values, so only the count decides how many rows are new. The unmatched ones are preferred.
-        select *, sum(if(stored is null, 1, -1)) over same_load > 0 as is_new
+        {%- set by_count, cursor = 'sum(if(stored is null, 1, -1)) over same_load > 0', previous_run.cursor %}
+        {%- if cursor.is_split %}
+        -- The loader has replaced the rows at the cursor, so there the values decide.
+        select
+            *,
+            if({{ resequencer.load_number('load', cursor.input_type) }} = {{ cursor.load }} and {{ cursor.is_split }},
+                is_unmatched, {{ by_count }}) as is_new
+        {%- else %}
+        select *, {{ by_count }} as is_new
+        {%- endif %}
         from _matched
         window same_load as ({{ in_sequence }}, history is null, number, load{{ ', message_id' if rule.message_id }}
             order by stored is null, is_unmatched, arrived_us, {{ 'tiebreak, ' if rule.tiebreak }}{{ rule.tie }} rows unbounded preceding)

@@ -1,4 +1,4 @@
-{% macro previous_verdict_run(relation, rule) -%}
+{% macro previous_verdict_run(relation, rule, hashes) -%}
     {#-
         The `previous_run`: the facts that the query of final_verdicts needs as constants. It stops at any change that would do harm.
           exists          whether there is a stored table to continue
@@ -10,28 +10,34 @@
           rule            the rule with_input_types
           is_guarded      whether the query must stop if no row is valid
     -#}
-    {%- set names, hashes = resequencer.verdict_names(rule.prefix, rule.is_sorted), resequencer.hashes_of_rule(relation, rule) -%}
+    {%- set names = resequencer.verdict_names(rule.prefix, rule.is_sorted) -%}
     {%- do resequencer.check_first_build() -%}
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
     {%- set fixed_clock = not rule.clock.is_current_time and (rule.clock.constant or rule.clock.given) -%}
     {%- set is_fixed_clock = fixed_clock and resequencer.can_be_queried(this, [fixed_clock]) -%}
-    {%- set stored = resequencer.newest_verdict_run(this if names.last_run in types else none, names, is_fixed_clock and fixed_clock) -%}
+    {%- set load = resequencer.load_number(rule.loaded_at, types.get(rule.loaded_at)) -%}
+    {%- set stored = resequencer.newest_verdict_run(this if names.last_run in types else none, names, {
+        'given_clock_us': resequencer.microseconds_of_time(fixed_clock) if is_fixed_clock else 'bigint(null)',
+        'highest_load': 'max(' ~ load ~ ')' if resequencer.can_be_queried(this, [rule.loaded_at]) else 'bigint(null)',
+    }) -%}
     {%- if stored.run -%}{%- do resequencer._check_continuation(stored, hashes, rule) -%}{%- endif -%}
 
     {%- set schema = resequencer.input_schema(relation, rule, names, types) -%}
     {%- set rule = resequencer.with_input_types(rule, relation, schema.types) -%}
     {%- do resequencer.check_final_model(rule, names, schema.names) -%}
     {%- do resequencer.check_stored_rows(stored) -%}
+    {%- do resequencer.check_new_columns(schema.types, types) if exists -%}
     {#- A failure is final, so a wrong argument stops the first run. The query makes this check for a CTE, and after a pre-hook. -#}
     {%- set is_checked = stored.run == 0 and not resequencer.is_partial_run() and not resequencer.has_pre_hook()
         and resequencer.check_valid_rows(relation, rule, stops=resequencer.is_incremental_model(), is_first_run=true) -%}
 
     {%- set load_type = rule.types.get(rule.loaded_at) -%}
     {%- set equal_runs = [stored] | selectattr('input_config_hash', 'eq', hashes.input_config_hash) | list -%}
-    {%- set cursor = resequencer.stored_cursor(rule.loaded_at, none if rule.lookback == 'all' else rule.lookback, equal_runs, load_type) -%}
+    {%- set cursor = resequencer.stored_cursor(rule.loaded_at, rule.lookback, equal_runs, load_type) -%}
     {%- set can_compare = resequencer.can_be_queried(relation, rule.sequence + [rule.number, rule.arrived_at, rule.loaded_at]) -%}
     {%- set cursor = resequencer.loads_to_read(relation, rule, stored, cursor, can_compare) -%}
+    {%- set rule = dict(rule, clock=resequencer.clock_at_newest(rule.clock, cursor.newest_us)) -%}
     {#- The query converts the values after the union of new and stored rows, which may give them a third type. -#}
     {%- set rule = rule if schema.has_stored_types else resequencer.with_input_types(rule, relation, {}) -%}
 
@@ -52,39 +58,40 @@
     }) -%}
 {%- endmacro %}
 
-{% macro newest_verdict_run(table, names, clock=none) -%}
+{% macro newest_verdict_run(table, names, more={}) -%}
     {#-
-        The run_fact_keys of the newest run in a table, or in none. It adds the run's number, its `load` and its `stored_rows`.
-        The same query gives the time `clock` as given_clock_us.
+        The run_fact_keys of the newest run in a table, or in none. It adds the run's number, its `load`, its `stored_rows`,
+        all `table_rows`, and the aggregates {name: SQL} in `more` over the run's rows.
         Delta answers the first query from its statistics, and skips the files of other runs in the second.
     -#}
-    {%- set stored = {'run': 0, 'load': none} -%}
+    {%- set stored = {'run': 0, 'load': none, 'table_rows': 0} -%}
     {%- for name in resequencer.run_fact_keys() -%}{%- do stored.update({name: none}) -%}{%- endfor -%}
-    {%- set run = run_query('select max(' ~ names.run ~ ') from ' ~ table).rows[0][0] if table else none -%}
+    {%- set run, table_rows = run_query('select max(' ~ names.run ~ '), count(*) from ' ~ table).rows[0] if table else [none, 0] -%}
     {%- if run is none -%}{%- do return(stored) -%}{%- endif -%}
 
     {%- set query -%}
         select
+            {%- for name, sql in more.items() %}
+            {{ sql }} as {{ name }},
+            {%- endfor %}
             max({{ names.last_load }}) as load,
-            first({{ names.last_run }}) as facts,
-            count(*) as stored_rows,
-            {{ resequencer.microseconds_of_time(clock) if clock else 'bigint(null)' }} as given_clock_us
+            max_by({{ names.last_run }}, length({{ names.last_run }})) as facts,
+            count(*) as stored_rows
         from {{ table }}
         where {{ names.run }} = {{ run | int }}
     {%- endset -%}
     {%- set found = resequencer.first_row(query) -%}
     {%- set facts = fromjson(found.pop('facts')) -%}
     {%- for name, key in resequencer.run_fact_keys().items() -%}{%- do stored.update({name: facts.get(key)}) -%}{%- endfor -%}
-    {#- Release 0.7.0 has not stored previous_load. -#}
-    {%- do stored.update(previous_load=stored.first_load if run == 1 else found.load) if stored.previous_load is none -%}
-    {%- do return(dict(stored, run=run | int, **found)) -%}
+    {%- do return(dict(stored, run=run | int, table_rows=table_rows | int, **found)) -%}
 {%- endmacro %}
 
 {% macro _check_continuation(stored, hashes, rule) -%}
-    {%- for name in hashes.definition if hashes.definition[name] != stored.definition.get(name) -%}
+    {#- The definition is unknown if a user has deleted the rows that had it. -#}
+    {%- for name in hashes.definition if stored.definition and hashes.definition[name] != stored.definition.get(name) -%}
         {%- do exceptions.raise_compiler_error(
             'The argument ' ~ name ~ ' of ' ~ model.name ~ ' has changed, which could contradict its stored verdicts.'
-            ~ ' Fix: restore it, or run this model once with --full-refresh. That loses the rows that the input no longer has.'
+            ~ ' Fix: restore it, or run this model once with --full-refresh.'
         ) -%}
     {%- endfor -%}
 

@@ -75,7 +75,24 @@
     {%- endif %}
 
     {% set kept = {'load': keeps_load, 'stored': previous_run.exists, 'given_number': previous_run.is_guarded or rule.is_sorted} -%}
-    {{ resequencer.valid_rows(rule, kept.items() | selectattr(1) | map('first') | list, previous_run.clock_us) }}
+    {{ resequencer.valid_rows(
+        rule, kept.items() | selectattr(1) | map('first') | list, previous_run.clock_us, arrivals=resequencer._new_arrivals(previous_run)
+    ) }}
+{%- endmacro %}
+
+{% macro _new_arrivals(previous_run) -%}
+    {#- Only a new row moves the clock. An input row that is read again has a stored row with its time, or lies before the clock. -#}
+    {%- if not previous_run.exists -%}
+        _typed_rows
+    {%- elif previous_run.cursor.rereads -%}
+        (
+            select arrived_us from _typed_rows
+            {%- if previous_run.clock_us is not none %} where arrived_us > {{ previous_run.clock_us }}{% endif %}
+            group by arrived_us having count_if(stored is null) > count(stored)
+        )
+    {%- else -%}
+        _typed_rows where stored is null
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro keeps_load(previous_run) -%}

@@ -12,7 +12,9 @@
     -#}
     {%- set input_types = resequencer._input_types(relation, names, stored_types) -%}
     {%- for name in input_types if name | lower in names.values() | map('lower') | list -%}
-        {%- do exceptions.raise_compiler_error('The input has a column ' ~ name ~ ", so give the argument prefix, such as 'seq_'.") -%}
+        {%- set fix = "the config unique_key='" ~ rule.prefix ~ "_row_key'" if rule.prefix and name | lower == '_row_key'
+            else "the argument prefix, such as 'seq_'" -%}
+        {%- do exceptions.raise_compiler_error('The input has a column ' ~ name ~ ', so give ' ~ fix ~ '.') -%}
     {%- endfor -%}
     {%- if names.last_run not in stored_types -%}
         {%- do return({
@@ -20,6 +22,13 @@
             'sequence_key': rule.sequence_key, 'checks': [], 'listed_names': [],
         }) -%}
     {%- endif -%}
+
+    {#- With a prefix, the key has one of two names. -#}
+    {%- for key in ['_row_key', rule.prefix ~ '_row_key'] if key in stored_types and names.row_key not in stored_types -%}
+        {%- do exceptions.raise_compiler_error(
+            model.name ~ ' has stored its key as ' ~ key ~ ", so give the config unique_key='" ~ key ~ "'."
+        ) -%}
+    {%- endfor -%}
 
     {%- set stored_names = stored_types | list -%}
     {%- set of_input = resequencer.stored_input_columns(stored_types, names.values() | list, names.verdict, input_types or stored_names) -%}

@@ -1,5 +1,5 @@
 {#-
-    Everything that resequence stores with loaded_at: the names of its columns, the keys of its JSON, and the texts of its hashes.
+    Everything that a model of final verdicts stores: the names of its columns, the keys of its JSON, and the texts of its hashes.
     Users' tables have these values, so they must not change. tests/standalone/test_final_verdicts.py pins them.
 -#}
 
@@ -14,7 +14,7 @@
           start          the argument start, or null for 'auto'
           run            the number of the run that last wrote the row
           last_load      the row's load, or the cursor of that run if that is higher
-          last_run       the facts of that run, as JSON
+          last_run       the facts of that run, as JSON. A run's further releases of one sequence have only its clock
     -#}
     {%- set names = {} -%}
     {%- for name, stored in {
@@ -31,12 +31,11 @@
 {%- endmacro %}
 
 {% macro run_fact_keys() -%}
-    {#- The keys of `_last_run`. previous_verdict_run describes the values. -#}
+    {#- The keys of `_last_run`. previous_verdict_run and loads_to_read describe the values. -#}
     {%- do return({
         'definition': 'definition', 'input_config_hash': 'reading', 'loaded_at_hash': 'loaded_at', 'clock_us': 'clock_us',
         'bake_us': 'bake_us', 'timers_from_us': 'timers_from_us', 'load_type': 'load_type',
-        'first_load': 'first_load', 'first_load_rows': 'first_load_rows', 'previous_load': 'previous_load', 'row_count': 'rows',
-        'tiebreak_hash': 'tiebreak',
+        'input_checksum': 'input', 'model_rows': 'model_rows', 'row_count': 'rows', 'tiebreak_hash': 'tiebreak',
     }) -%}
 {%- endmacro %}
 
@@ -67,19 +66,25 @@
 {% macro facts_of_run(rule, previous_run, open_rows) -%}
     {#- SQL over `_judged` for `_last_run`. Most facts are known before the query, so no row calls to_json. -#}
     {%- set keys, cursor = resequencer.run_fact_keys(), previous_run.cursor -%}
-    {%- set known = {} -%}
+    {%- set known, count = {}, 'count_if(is_open)' if previous_run.exists else 'count(*)' -%}
     {%- for name, value in dict(
         previous_run.hashes, bake_us=rule.bake_us, timers_from_us=previous_run.timers_from_us, load_type=cursor.input_type and cursor.type,
-        first_load=cursor.first_load, first_load_rows=cursor.first_load_rows, previous_load=cursor.previous_load
+        input_checksum=cursor.input_checksum, model_rows=cursor.model_rows
     ).items() if value is not none -%}
         {%- do known.update({keys[name]: value}) -%}
     {%- endfor -%}
-            '{{ (known | tojson | string)[:-1] | replace(' ', '') }}'
-                {%- if not cursor.input_type %}
-                || ',"{{ keys.load_type }}":"' || {{ resequencer.type_of_load('load') }} || '"'
-                {%- endif %}
-                {%- if execute and not resequencer.model_is_bare_call() %}
-                || ',"{{ keys.row_count }}":' || (select count{{ '_if(is_open)' if previous_run.exists else '(*)' }} from {{ open_rows }})
-                {%- endif %}
-                || ',"{{ keys.clock_us }}":' || clock_us || '}'
+            case
+                when verdict = 'released' and accepted_count > 1 then '{' -- Writing all facts in every row would be slow.
+                else '{{ (known | tojson | string)[:-1] | replace(' ', '') }},'
+                    {%- if not cursor.input_type %}
+                    || '"{{ keys.load_type }}":"' || {{ resequencer.type_of_load('load') }} || '",'
+                    {%- endif %}
+                    {%- if execute and not resequencer.model_is_bare_call() %}
+                    || '"{{ keys.row_count }}":' || (select {{ count }} from {{ open_rows }}) || ','
+                    {%- endif %}
+            end || '"{{ keys.clock_us }}":' || clock_us || '}'
+{%- endmacro %}
+
+{% macro has_all_facts(last_run) -%}
+    contains({{ last_run }}, '"{{ resequencer.run_fact_keys().definition }}"')
 {%- endmacro %}

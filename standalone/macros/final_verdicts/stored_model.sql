@@ -1,4 +1,4 @@
-{#- How the macros and operations that read a model of resequence with loaded_at find it, and check their arguments. -#}
+{#- How the macros and operations that read a model of final verdicts find it, and check their arguments. -#}
 
 {% macro stored_model(relation, sequence, prefix, sort_key=none, end=none) -%}
     {#-
@@ -38,7 +38,7 @@
     {#- For an operation: the `table` of the model with this name, or of a node, and the `arguments` of its call. -#}
     {%- set node = node or resequencer.model_with('name', name, 'model', name) -%}
     {%- set arguments = node.config.meta.get('resequencer_arguments') -%}
-    {%- do resequencer.check_argument(arguments, 'model', name, 'a model of resequence with loaded_at') -%}
+    {%- do resequencer.check_argument(arguments, 'model', name, 'a model of final verdicts') -%}
     {%- do return({'table': node.relation_name, 'arguments': arguments}) -%}
 {%- endmacro %}
 
@@ -77,9 +77,12 @@
     {#- Another `sequence` than the model's would mix the numbers of several sequences, and hide their gaps. -#}
     {%- if not resequencer.can_be_queried(relation) -%}{%- do return(none) -%}{%- endif -%}
     {%- do resequencer.check_argument(
-        names.last_run in columns, 'relation', relation | string, 'a model of resequence with loaded_at and the same prefix'
+        names.last_run in columns, 'relation', relation | string, 'a model of final verdicts with the same prefix'
     ) -%}
-    {%- for row in run_query('select ' ~ names.last_run ~ ' from ' ~ relation ~ ' limit 1').rows -%}
+    {%- set query -%}
+        select {{ names.last_run }} from {{ relation }} where {{ resequencer.has_all_facts(names.last_run) }} limit 1
+    {%- endset -%}
+    {%- for row in run_query(query).rows -%}
         {%- set stored = fromjson(row[0])[resequencer.run_fact_keys().definition] -%}
         {%- set wanted = 'written as in the call of resequence in ' ~ relation -%}
         {%- do resequencer.check_argument(

@@ -12,7 +12,7 @@
 {%- endmacro %}
 
 {% macro _stored_verdicts(relation, sequence, end, prefix, sort_key) -%}
-    {#- The rows of a model of resequence with loaded_at, as verdicts_for_gaps gives them. Nothing is judged again. -#}
+    {#- The rows of a model of final verdicts, as verdicts_for_gaps gives them. Nothing is judged again. -#}
     {%- set rule = resequencer.stored_model(relation, sequence, prefix, sort_key, end) -%}
     {%- set names, sequence, sort_key, end = rule.names, rule.sequence, rule.sort_key, rule.end -%}
     {%- set is_held = names.reason ~ " in ('waiting_for_predecessor', 'baking')" -%}

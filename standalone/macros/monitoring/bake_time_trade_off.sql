@@ -1,10 +1,13 @@
 {% macro bake_time_trade_off(relation, sequence=none, bake_times=none, prefix='', sort_key=none) -%}
-    {#- judged_rows judges the stored rows once per bake time. Their effective arrivals and the clock do not depend on it. -#}
+    {#-
+        judged_rows judges the stored rows once per bake time. Their effective arrivals and the clock do not depend on it.
+        It replays strict timers, so the late counts are upper bounds for a model without them.
+    -#}
     {%- do resequencer.refuse_incremental_model('bake_time_trade_off') -%}
     {%- set stored = resequencer.stored_model(relation, sequence, prefix, sort_key) -%}
     {%- set names, is_sorted = stored.names, stored.sort_key is not none -%}
     {%- set rule = {
-        'is_sorted': is_sorted, 'bake_us': 'bake_us', 'start': none if is_sorted else 'start', 'given': {},
+        'is_sorted': is_sorted, 'bake_us': 'bake_us', 'start': none if is_sorted else 'start', 'given': {}, 'is_strict': true,
         'has_last': not is_sorted, 'is_last': not is_sorted, 'total': not is_sorted, 'tiebreak': true, 'tie': 'is_copy',
     } -%}
     select * from (

@@ -2,7 +2,7 @@
     {#- An operation. It prints each stored copy of one number or key, with the row that has blocked or overtaken it. -#}
     {%- set named = resequencer.named_model(model) -%}
     {%- set given, names = named.arguments, resequencer.verdict_names(named.arguments.prefix, is_sorted=true) -%}
-    {%- set rule = resequencer.ordering_rule(named.table, as_of=none, **given) -%}
+    {%- set rule = resequencer.ordering_rule(named.table, **given) -%}
     {%- set key = sort_key if number is none else number -%}
     {%- do resequencer.check_argument(key is not none, 'number', none, 'the number or the sort key of the message') -%}
 
@@ -112,7 +112,7 @@
         {%- do return([
             'It was overtaken by ' ~ noun ~ ' ' ~ other.shown ~ ', which arrived at ' ~ resequencer.shown_time(other.arrived_us)
             ~ ' and was released at ' ~ resequencer.shown_time(other.settled_us) ~ '.',
-            'Only a bake time above {:.15g} seconds would have waited for it.'.format((copy.arrived_us - other.arrived_us) / 1000000),
+            'A bake time above {:.15g} seconds would have waited for it.'.format((copy.arrived_us - other.arrived_us) / 1000000),
         ]) -%}
     {%- elif copy.reason in ['waiting_for_predecessor', 'baking'] -%}
         {%- set blocked = [] if copy.reason == 'baking' else ['It waits for number ' ~ copy.missing ~ '.'] -%}

@@ -1,53 +1,74 @@
 {% macro print_run_counts(model=none) -%}
-    {#- An operation, or a post-hook without the argument. It gives no SQL. -#}
-    {%- if not execute -%}{%- do return('') -%}{%- endif -%}
-    {%- set own = resequencer._own_run() if model is none else {} -%}
+    {#- An operation, or without the argument the post-hook of a model of final verdicts. It gives no SQL. -#}
+    {%- set is_hook = model is none and flags.WHICH != 'run-operation' -%}
+    {%- if not execute or (is_hook and not resequencer.is_incremental_model()) -%}{%- do return('') -%}{%- endif -%}
+    {%- set own = resequencer._own_run() if is_hook else {} -%}
     {%- set name = model or own.get('name') -%}
     {%- set named = resequencer.named_model(name, own.get('node')) -%}
     {%- set names = resequencer.verdict_names(named.arguments.prefix) -%}
-    {%- set stored = resequencer.newest_verdict_run(named.table, names) -%}
+    {%- set run = own.get('run') or resequencer.newest_verdict_run(named.table, names).run -%}
 
-    {#- A run without open rows writes nothing, so the newest stored run is an earlier one. -#}
-    {%- if stored.run == 0 or stored.run < own.get('run', 0) -%}
-        {%- set line = name ~ ': no new or pending rows.' -%}
-    {%- else -%}
-        {%- set line = name ~ ', run ' ~ stored.run ~ ': ' ~ resequencer._counts_of_run(named.table, names, stored) -%}
-    {%- endif -%}
-    {%- do log(line, info=true) if own else print(line) -%}
+    {#- A run without open rows writes nothing. -#}
+    {%- set kinds = resequencer._rows_of_run(named.table, names, run, resequencer.microseconds_of_duration(named.arguments.bake_time)) -%}
+    {%- set lines = [name ~ ', run ' ~ run ~ ': ' ~ resequencer._counts_of(kinds) if kinds else name ~ ': no new or pending rows.'] -%}
+    {%- do lines.extend(resequencer._notes_on_clock(name, kinds, named.arguments)) if kinds -%}
+    {%- for line in lines -%}{%- do log(line, info=true) if own else print(line) -%}{%- endfor -%}
     {%- do return('') -%}
 {%- endmacro %}
 
 {% macro _own_run() -%}
     {#- The name of the hook's model, and the number of its run from the first line of final_verdicts. -#}
     {%- set runs = modules.re.findall('-- This is run ([0-9]+) of final verdicts', (model or {}).get('compiled_code') or '') -%}
-    {%- do resequencer.check_argument(runs, 'model', none, 'given, except in a post-hook of a model of resequence with loaded_at') -%}
-    {%- do return({'name': model.name, 'node': model, 'run': runs[-1] | int}) -%}
+    {%- do return({'name': model.name, 'node': model, 'run': (runs or [0])[-1] | int}) -%}
 {%- endmacro %}
 
-{% macro _counts_of_run(table, names, stored) -%}
+{% macro _rows_of_run(table, names, run, bake_us) -%}
+    {#- One entry per verdict and reason. `due_count` has the rows whose own wait would be over by the current time. -#}
+    {%- set is_held = names.reason ~ " in ('waiting_for_predecessor', 'baking')" -%}
     {%- set query -%}
-        select sort_array(collect_list(struct(verdict, reason, row_count, new_count))) as kinds
-        from (
-            select
-                {{ names.verdict }} as verdict,
-                {{ names.reason }} as reason,
-                count(*) as row_count,
-                count_if(startswith({{ resequencer.stored_row_key(table, names) }}, '{{ stored.run }}-')) as new_count
-            from {{ table }}
-            where {{ names.run }} = {{ stored.run }}
-            group by 1, 2
-        )
+        select
+            {{ names.verdict }} as verdict,
+            {{ names.reason }} as reason,
+            count(*) as row_count,
+            count_if({{ 'true' if run == 1 else 'startswith(' ~ resequencer.stored_row_key(table, names) ~ ", '" ~ run ~ "-')" }})
+                as new_count,
+            count_if(case
+                when {{ is_held }} then {{ names.arrived_us }} + {{ bake_us | tojson }}
+                when {{ names.reason }} = 'after_clock' then {{ names.arrived_us }}
+            end <= unix_micros(now())) as due_count,
+            first({{ resequencer.stored_fact(names.last_run, 'clock_us') }}) as clock_us
+        from {{ table }}
+        where {{ names.run }} = {{ run }}
+        group by 1, 2
     {%- endset -%}
-    {%- set kinds, parts = resequencer.first_row(query).kinds, [] -%}
+    {%- do return(resequencer.all_rows(query)) -%}
+{%- endmacro %}
+
+{% macro _counts_of(kinds) -%}
+    {%- set parts = [] -%}
     {%- for verdict, word in {'released': 'released', 'pending': 'pending', 'bypass': 'bypassed', 'failure': 'failed'}.items() -%}
         {%- set of_verdict, reasons = kinds | selectattr('verdict', 'eq', verdict) | list, [] -%}
-        {%- for kind in of_verdict if verdict in ['bypass', 'failure'] -%}
+        {%- for kind in of_verdict | sort(attribute='reason') if verdict in ['bypass', 'failure'] -%}
             {%- do reasons.append('{:,} {}'.format(kind.row_count, kind.reason)) -%}
         {%- endfor -%}
         {%- set details = ' (' ~ reasons | join(', ') ~ ')' if reasons else '' -%}
         {%- do parts.append('{:,} {}'.format(of_verdict | sum('row_count'), word) ~ details) -%}
     {%- endfor -%}
     {%- do return('{:,} new, {}. The clock is {}.'.format(
-        kinds | sum('new_count'), parts | join(', '), resequencer.shown_time(stored.clock_us)
+        kinds | sum('new_count'), parts | join(', '), resequencer.shown_time(kinds[0].clock_us)
     )) -%}
+{%- endmacro %}
+
+{% macro _notes_on_clock(name, kinds, arguments) -%}
+    {%- set due = kinds | selectattr('due_count') | list -%}
+    {%- if not due or arguments.as_of != 'newest' -%}{%- do return([]) -%}{%- endif -%}
+    {%- set count = due | sum('due_count') -%}
+    {%- set rows_wait = '1 pending row waits' if count == 1 else '{:,} pending rows wait'.format(count) -%}
+    {%- set sentences = [
+        name ~ ': ' ~ rows_wait ~ ' only for a newer arrival, which moves the clock.',
+        'An arrival time that was in the future does not move it.' if due | selectattr('reason', 'eq', 'after_clock') | list,
+        'If the input is quiet, max_lag ends the wait after ' ~ arguments.max_lag ~ '.' if arguments.max_lag is not none
+        else "If the input can fall quiet, give a max_lag above your loader's longest delay, such as max_lag='2h'.",
+    ] -%}
+    {%- do return([sentences | select | join(' ')]) -%}
 {%- endmacro %}

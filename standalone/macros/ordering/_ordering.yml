@@ -2,7 +2,7 @@ macros:
   - name: resequence
     description: Each row of a relation, with its verdict, reason, settled_at, release_position and lateness_ms.
     arguments:
-      - &relation {name: relation, type: relation, description: "The input. Without loaded_at, it must keep its rows."}
+      - &relation {name: relation, type: relation, description: "The input. Without final verdicts, it must keep its rows."}
       - &sequence {name: sequence, type: any, description: "The column or columns that name a sequence. With none, all rows are one sequence."}
       - &number {name: number, type: "optional[string]", description: The column with the consecutive whole numbers.}
       - &arrived_at {name: arrived_at, type: "optional[string]", description: The time of arrival. Only resequence and bake_time need it.}
@@ -11,13 +11,15 @@ macros:
       - &is_last {name: is_last, type: "optional[string]", description: SQL that is true for the last row of a sequence.}
       - &total {name: total, type: "optional[string]", description: SQL for the number of rows in the sequence.}
       - &tiebreak {name: tiebreak, type: any, description: The column or columns that order rows with equal arrival times.}
-      - &as_of {name: as_of, type: "optional[string]", description: "The clock: newest for the newest arrival, a time, or SQL for one. The default is current_timestamp()."}
+      - &as_of {name: as_of, type: "optional[string]", description: "The clock: newest for the newest arrival, now, a time, or SQL for one. The default is newest for final verdicts, or else now."}
       - &prefix {name: prefix, type: string, description: The start of the added columns' names.}
-      - {name: loaded_at, type: "optional[string]", description: "A time, a number or such a text that grows with each load. It makes verdicts final."}
-      - {name: lookback, type: any, description: "With all, a run finds new rows in every load. A duration or a number is a distance below the newest stored load."}
+      - {name: loaded_at, type: "optional[string]", description: "A time, a number or such a text that grows with each load. It makes verdicts final, also without store. The default is arrived_at."}
+      - {name: lookback, type: any, description: "The default, all, finds new rows in every load. A duration or a number is a distance below the newest stored load."}
       - &max_lag {name: max_lag, type: "optional[string]", description: "With as_of newest: how far the clock may be behind the current time, such as 2h."}
       - &sort_key {name: sort_key, type: "optional[string]", description: "A time, a date or a whole number that orders the rows, instead of number. It needs a bake time."}
       - &message_id {name: message_id, type: any, description: "With sort_key: the column or columns that make a row with the same key a duplicate."}
+      - {name: store, type: "optional[string]", description: "delta or iceberg. It makes verdicts final, and sets the model's config."}
+      - {name: strict_bake_time, type: "optional[bool]", description: "Whether a final verdict is late as soon as a higher row has baked, even within one run."}
   - name: sequence_status
     description: One row per sequence of a relation, with its next expected number, its counts and whether it is complete.
     arguments: &arguments
@@ -40,7 +42,7 @@ macros:
     description: One row per gap in the sequences of a relation, with its range and whether it is open or skipped.
     arguments: *arguments
   - name: status_of_verdicts
-    description: The columns of sequence_status, from the stored verdicts of a model of resequence with loaded_at.
+    description: The columns of sequence_status, from the stored verdicts of a model of final verdicts.
     arguments: &of_verdicts
       - {name: relation, type: relation, description: The model of resequence.}
       - {name: sequence, type: any, description: That model's argument of this name.}
@@ -48,5 +50,5 @@ macros:
       - {name: prefix, type: string, description: That model's argument of this name. It also starts the names of the result's columns.}
       - {name: sort_key, type: "optional[string]", description: "That model's argument of this name. Only a CTE or a unit test needs it."}
   - name: gaps_of_verdicts
-    description: The columns of missing_numbers, from the stored verdicts of a model of resequence with loaded_at.
+    description: The columns of missing_numbers, from the stored verdicts of a model of final verdicts.
     arguments: *of_verdicts

@@ -26,10 +26,18 @@
     }) -%}
 {%- endmacro %}
 
-{% macro newest_clock(rule, earliest_us) -%}
+{% macro clock_at_newest(clock, newest_us) -%}
+    {#- A clock that follows the data is a constant if the newest arrival is known. That saves the query two scans. -#}
+    {%- if not clock.follows_data or newest_us is none -%}{%- do return(clock) -%}{%- endif -%}
+    {%- set us = newest_us if clock.max_lag_us is none else 'greatest(' ~ newest_us ~ ', unix_micros(now()) - ' ~ clock.max_lag_us ~ ')' -%}
+    {%- do return(dict(clock, follows_data=false, constant='timestamp_micros(' ~ us ~ ')')) -%}
+{%- endmacro %}
+
+{% macro newest_clock(rule, earliest_us, arrivals) -%}
+    {#- `arrivals` is the rest of a `from` clause, with the rows that may move the clock. -#}
     _clock as (
 
-        -- The clock is the newest arrival that is not in the future. It never goes back.
+        -- The clock is the newest arrival. It never goes back. A time that is in the future when its row lands never counts.
         select greatest(
             max(if(arrived_us <= unix_micros(now()), arrived_us, null)),
             {%- if rule.clock.max_lag_us is not none %}
@@ -41,7 +49,7 @@
             {{ earliest_us }} -- the previous run's clock
             {%- endif %}
         ) as clock_us
-        from _typed_rows
+        from {{ arrivals }}
 
     ),
 {%- endmacro %}

@@ -1,7 +1,7 @@
 {% macro judged_rows(rows, rule, earlier=none) -%}
     {#-
         The ordering rules (docs/ledger/how-it-works.md) as steps up to `_judged`, with one shuffle and two sorts.
-        `number` may be a sort key.
+        `number` may be a sort key. Unless the rule `is_strict`, a run sorts all its rows before it ends a timer.
         The steps begin with an underscore, because Spark 3.5 refuses a name that the user's model has too.
           rows     the rest of a `from` clause, with the columns of `_valid_rows`
           earlier  for a later run of final_verdicts, whose rows have the further columns of `_open_rows`.
@@ -12,7 +12,7 @@
     {%- set finds_start = rule.start is none and not rule.is_sorted -%}
     {%- set waits = "'baking'" if rule.is_sorted else "'waiting_for_predecessor'" -%}
     {%- set bypassed = "'late', 'duplicate'" ~ (", 'before_start'" if rule.start else '') ~ (", 'after_last'" if rule.has_last else '') -%}
-    {%- set may_be_late = rule.bake_us is not none or earlier -%}
+    {%- set may_be_late = earlier or (rule.is_strict and rule.bake_us is not none) -%}
     {{ resequencer._checked_rows(rows, rule, earlier, in_sequence) }}
 
     {% if rule.is_sorted -%}
@@ -34,10 +34,10 @@
                 -- Late: an earlier run has released a higher number.
                 when {{ 'number < highest_released or not is_open' if rule.is_sorted else 'number <= highest_released' }} then false
                 {%- endif %}
-                {%- if rule.bake_us == 0 %}
+                {%- if rule.is_strict and rule.bake_us == 0 %}
                 -- Late: without a wait, a higher number is released as it arrives.
                 when is_overtaken and {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= arrived_us then false
-                {%- elif rule.bake_us %}
+                {%- elif rule.is_strict and rule.bake_us %}
                 -- Late: when this row arrived, a higher number had already waited for the whole bake time.
                 when {{ resequencer._timer_end('overtaken_us', rule, earlier) }} <= arrived_us then false
                 {%- endif %}
@@ -45,7 +45,7 @@
             end as is_accepted
         {%- else %}
 
-        -- Without a bake time, no row is late.
+        -- No row is late, because {{ 'rows wait forever' if rule.is_strict else 'no earlier run has released one' }}.
         select *, is_first_copy as is_accepted
         {%- endif %}
         from _compared
@@ -79,7 +79,7 @@
                 {%- if rule.bake_us is none %}
                 else 9223372036854775807 -- forever
                 {%- else %}
-                else {{ resequencer._timer_end('least(overtaken_us, arrived_us)', rule, earlier) }}
+                else greatest({{ resequencer._timer_end('least(overtaken_us, arrived_us)', rule, earlier) }}, arrived_us)
                 {%- endif %}
             end as waits_until_us
         from _accepted
@@ -98,7 +98,7 @@
             {%- if finds_start %}
             first(waits_until_us, true) over up_to as first_ready_us,
             {%- endif %}
-            {%- if rule.has_last %}
+            {%- if rule.has_last and rule.is_strict %}
             max(is_accepted and arrival >= ending.arrival) over up_to as was_held_at_ending,
             {%- endif %}
             {%- if rule.loaded_at %}
@@ -122,7 +122,7 @@
                 {%- if may_be_late %}
                 when not is_accepted then 'late'
                 {%- endif %}
-                {%- if rule.has_last %}
+                {%- if rule.has_last and rule.is_strict %}
                 when number > ending.number and (was_held_at_ending or ready_us > ending.arrival.us) then 'after_last'
                 {%- endif %}
                 {%- if finds_start %}
@@ -157,7 +157,7 @@
 
 {% macro _compares_arrivals(rule) -%}
     {#- Only these rules need the order of different numbers that arrive at the same time. -#}
-    {%- do return(rule.has_last or rule.bake_us == 0) -%}
+    {%- do return(rule.has_last or (rule.is_strict and rule.bake_us == 0)) -%}
 {%- endmacro %}
 
 {% macro _arrival(rule, earlier) -%}
@@ -232,21 +232,26 @@
     ),
 
     _bounded as (
+        {%- if rule.is_strict %}
 
         -- The timer of a row above the last number is cancelled when that number becomes known.
+        {%- else %}
+
+        -- The last number applies to all rows of this run.
+        {%- endif %}
         select
             *,
+            {%- if rule.is_strict and rule.bake_us is none %}
+            ending is null or number <= ending.number as has_timer,
+            {%- elif rule.is_strict %}
+            ending is null or number <= ending.number
+            or {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= ending.arrival.us as has_timer,
+            {%- endif %}
             case
                 when own_rejection is not null then own_rejection
                 when announced_last <> ending.number then 'last_conflict'
-                when number > ending.number and arrival >= ending.arrival then 'after_last'
-            end as rejection,
-            {%- if rule.bake_us is none %}
-            ending is null or number <= ending.number as has_timer
-            {%- else %}
-            ending is null or number <= ending.number
-            or {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= ending.arrival.us as has_timer
-            {%- endif %}
+                when number > ending.number{{ ' and arrival >= ending.arrival' if rule.is_strict }} then 'after_last'
+            end as rejection
         from _announced
 
     ),
@@ -254,6 +259,7 @@
 {%- endmacro %}
 
 {% macro _compared_numbers(rule, in_sequence, by_arrival) -%}
+    {%- set cancels_timers = rule.has_last and rule.is_strict -%}
     _compared as (
 
         -- `higher` has the rows of higher numbers, and the earlier copies of this number. The first to arrive has overtaken this row.
@@ -261,10 +267,10 @@
         select
             *,
             rejection is null and not min(if(rejection is null, number, null)) over higher <=> number as is_first_copy,
-            {%- if rule.bake_us == 0 %}
+            {%- if rule.is_strict and rule.bake_us == 0 %}
             min(if(rejection is null, arrival, null)) over higher < arrival as is_overtaken,
             {%- endif %}
-            min(if(rejection is null{{ ' and has_timer' if rule.has_last }}, arrived_us, null)) over higher as overtaken_us
+            min(if(rejection is null{{ ' and has_timer' if cancels_timers }}, arrived_us, null)) over higher as overtaken_us
         from {{ '_bounded' if rule.has_last else '_checked' }}
         window higher as ({{ in_sequence }} order by number desc, {{ by_arrival }}
             rows between unbounded preceding and 1 preceding)

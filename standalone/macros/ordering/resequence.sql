@@ -1,25 +1,33 @@
 {% macro resequence(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
     is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none, max_lag=none,
-    sort_key=none, message_id=none
+    sort_key=none, message_id=none, store=none, strict_bake_time=none
 ) -%}
-    {%- set rule = resequencer.ordering_rule(
-        relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag,
-        loaded_at=loaded_at, lookback=lookback, sort_key=sort_key, message_id=message_id
-    ) -%}
+    {%- set is_final = store is not none or loaded_at is not none -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
     {%- do resequencer.check_argument(start != 'auto' or bake_time is not none, 'bake_time', none, "given with start='auto'") -%}
-    {%- if loaded_at -%}
-        {%- do resequencer.note_arguments(dict({
-            'sequence': sequence, 'number': number, 'arrived_at': arrived_at, 'bake_time': bake_time, 'start': start,
-            'is_last': is_last, 'total': total, 'tiebreak': tiebreak, 'prefix': prefix,
-        }, **({'sort_key': sort_key, 'message_id': message_id} if sort_key else {}))) -%}
-        {%- set previous_run = resequencer.previous_verdict_run(relation, rule) -%}
-        {{- resequencer.final_verdicts(relation, previous_run.rule, previous_run) -}}
+    {%- do resequencer.check_argument(
+        strict_bake_time is none or (strict_bake_time is boolean and (is_final or strict_bake_time)), 'strict_bake_time', strict_bake_time,
+        'true or false' if is_final else 'true, because the call has no store'
+    ) -%}
+    {%- set arguments = {
+        'sequence': sequence, 'number': number, 'arrived_at': arrived_at, 'bake_time': bake_time, 'start': start,
+        'is_last': is_last, 'total': total, 'tiebreak': tiebreak, 'prefix': prefix, 'sort_key': sort_key, 'message_id': message_id,
+        'as_of': 'newest' if as_of is none and is_final else as_of, 'max_lag': max_lag,
+        'strict_bake_time': not is_final if strict_bake_time is none else strict_bake_time,
+    } -%}
+    {%- set load = arrived_at if loaded_at is none and is_final else loaded_at -%}
+    {%- set rule = resequencer.ordering_rule(relation, loaded_at=load, lookback=lookback, **arguments) -%}
+    {%- set refresh = resequencer.refresh_of_verdicts(relation, rule) -%}
+
+    {%- if is_final -%}
+        {%- do resequencer.configure_final_model(store, rule, arguments) -%}
+        {%- set previous_run = resequencer.previous_verdict_run(refresh.rows, rule, resequencer.hashes_of_rule(relation, rule)) -%}
+        {{- resequencer.final_verdicts(refresh.rows, previous_run.rule, previous_run, refresh.guard) -}}
     {%- else -%}
         {%- set columns = resequencer.known_columns(relation) -%}
         {%- set rule = resequencer.with_input_types(rule, relation, columns) -%}
-        {{- resequencer._verdicts_of_whole_input(relation, rule, columns) -}}
+        {{- resequencer._verdicts_of_whole_input(relation, rule, columns, refresh.guard) -}}
         {%- do resequencer.check_valid_rows(relation, rule) -%}
     {%- endif -%}
 {%- endmacro %}
@@ -35,12 +43,20 @@
             if(is_first_copy, greatest(arrived_us - overtaken_us, 0) div 1000, null) as {{ prefix }}lateness_ms
 {%- endmacro %}
 
+{% macro last_select_of_verdicts(guard) -%}
+    {#- `guard` is the result of check_refresh. -#}
+    select * from _verdicts
+    {%- if guard %}
+    {{ resequencer.union_with_guard('_verdicts', guard) }}
+    {%- endif %}
+{%- endmacro %}
+
 {% macro row_key_name(prefix) -%}
     {%- if execute and resequencer.configured_key() == ['_row_key'] -%}{%- do return('_row_key') -%}{%- endif -%}
     {%- do return(prefix ~ '_row_key') -%}
 {%- endmacro %}
 
-{% macro _verdicts_of_whole_input(relation, rule, columns) -%}
+{% macro _verdicts_of_whole_input(relation, rule, columns, guard) -%}
     {#- The outer select lets the user's own CTEs stand before the call. -#}
     {%- set row_key = resequencer.row_key_name(rule.prefix) -%}
     {%- set merged = resequencer.rows_to_merge(relation, rule, columns, row_key) if resequencer.is_incremental_model() else {} -%}
@@ -69,6 +85,6 @@
 
     )
 
-    select * from _verdicts
+    {{ resequencer.last_select_of_verdicts(guard) }}
     )
 {%- endmacro %}

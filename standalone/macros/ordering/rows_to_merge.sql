@@ -18,7 +18,7 @@
     {%- set stored_names, final = stored_types | list, resequencer.verdict_names(rule.prefix) -%}
     {#- An input may be a model of final verdicts, too. Its columns stand before this model's own. -#}
     {%- if final.verdict in stored_names and final.last_run in stored_names[stored_names.index(final.verdict):] -%}
-        {%- do resequencer.check_argument(false, 'loaded_at', none, 'given, because ' ~ model.name ~ ' has stored final verdicts') -%}
+        {%- do resequencer.check_argument(false, 'store', none, 'given, because ' ~ model.name ~ ' has stored final verdicts') -%}
     {%- endif -%}
 
     {%- set compared, types = [], {} -%}

@@ -1,6 +1,6 @@
 {% macro ordering_rule(
     relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix,
-    max_lag=none, loaded_at=none, lookback=none, end=none, sort_key=none, message_id=none
+    max_lag=none, loaded_at=none, lookback=none, end=none, sort_key=none, message_id=none, strict_bake_time=true
 ) -%}
     {#-
         The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL, or none if the call lacks them.
@@ -31,7 +31,6 @@
     {%- endfor -%}
     {%- do resequencer.check_end(end) -%}
     {%- do resequencer.check_prefix(prefix) -%}
-    {%- do resequencer.check_cursor_arguments(loaded_at, lookback, takes_all=true) -%}
 
     {%- set columns = resequencer.list_argument('sequence', sequence) -%}
     {%- do return({
@@ -43,6 +42,7 @@
         'arrived_at': arrived_at,
         'tiebreak': resequencer.list_argument('tiebreak', tiebreak),
         'bake_us': resequencer._bake_time_us(bake_time),
+        'is_strict': strict_bake_time,
         'start': none if sort_key else start ~ 'L' if is_number else 'lowest_number' if bake_time is none else none,
         'has_last': is_last is not none or (total is not none and start != 'auto'),
         'is_last': is_last,
@@ -51,7 +51,7 @@
         'clock': resequencer.clock_of(as_of, max_lag),
         'prefix': prefix,
         'loaded_at': loaded_at,
-        'lookback': lookback,
+        'lookback': resequencer.checked_lookback(loaded_at, lookback),
         'given': {'start': start, 'is_last': is_last, 'total': total, 'as_of': as_of, 'bake_time': bake_time | string | trim},
     }) -%}
 {%- endmacro %}

@@ -60,11 +60,11 @@
     ),
 {%- endmacro %}
 
-{% macro valid_rows(rule, more=[], earliest_clock_us=none, join=none) -%}
-    {#- `more` has further columns of `_typed_rows` to keep, and `join` the rest of the `from` clause. -#}
+{% macro valid_rows(rule, more=[], earliest_clock_us=none, join=none, arrivals='_typed_rows') -%}
+    {#- `more` has further columns of `_typed_rows` to keep, and `join` the rest of the `from` clause. newest_clock takes `arrivals`. -#}
     {%- set kept = ['input_row', 'sequence_key', 'number', 'arrived_us'] + resequencer.optional_columns(rule) + more -%}
     {%- if rule.clock.follows_data -%}
-    {{ resequencer.newest_clock(rule, earliest_clock_us) }}
+    {{ resequencer.newest_clock(rule, earliest_clock_us, arrivals) }}
 
     {% endif -%}
     _valid_rows as (

@@ -13,7 +13,8 @@ macros:
       - &keep_deleted {name: keep_deleted, type: bool, description: False leaves deleted rows out.}
       - &ruleset {name: ruleset, type: "optional[string]", description: "A ruleset, an order group or an ordered subscription."}
       - &loaded_at {name: loaded_at, type: "optional[string]", description: A time or a number that grows with each load.}
-      - &lookback {name: lookback, type: any, description: "A duration or a number: how far before the newest stored load a run reads."}
+      - &lookback {name: lookback, type: any, description: "The default, all, finds new rows in every load. A duration or a number is a distance below the newest stored load."}
+      - &store {name: store, type: "optional[string]", description: "delta or iceberg. It sets the config of an incremental model."}
   - name: state_history
     description: One row per version, with the period in which it was valid.
     arguments:
@@ -31,3 +32,4 @@ macros:
       - *ruleset
       - *loaded_at
       - *lookback
+      - *store

@@ -123,6 +123,10 @@
     ({{ resequencer.hash_of_key(key) }} & {{ resequencer.bucket_count() - 1 }})
 {%- endmacro %}
 
+{% macro lowest_read_bucket() -%}
+    (select min({{ resequencer.bucket_of('row_key') }}) from _changes where not is_truncate)
+{%- endmacro %}
+
 {% macro _stored_row(spec, feed, previous_run) -%}
     {#- SQL for a struct of a model's row. A column that the model lacks is null. -#}
     {%- set payload, diagnostics = {}, {} -%}

@@ -13,7 +13,8 @@
           check_input           a macro that stops at mistakes in the input, or warns of them
           input_types           a macro that gives the types of SQL over an unread row, as far as they can be looked up
           unread_rows           a macro that gives the rest of a `from` clause, with the rows that a run reads
-          follows_all_loads     whether the cursor passes the loads that have no row for this model
+          follows_all_loads     whether the cursor passes the loads that have no row for this model, also with a smaller lookback
+          identity              a macro that gives SQL over the input for the narrow values that tell the rows of one load apart
 
         SQL over an unread row:
           sort_key              its order values. All copies of a change have the same ones
@@ -46,6 +47,7 @@
         'input_types': resequencer._types_of_plain_rows,
         'unread_rows': resequencer._unread_plain_rows,
         'follows_all_loads': false,
+        'identity': resequencer._identity_of_plain_rows,
 
         'sort_key': sort_key,
         'origin': 'boolean(null)',
@@ -71,6 +73,10 @@
 
 {% macro _types_of_plain_rows(feed, expressions) -%}
     {%- do return(resequencer.types_of_expressions(feed.relation, expressions)) -%}
+{%- endmacro %}
+
+{% macro _identity_of_plain_rows(spec) -%}
+    {%- do return(resequencer.key_columns(spec).values() | list + spec.order_by) -%}
 {%- endmacro %}
 
 {% macro _unread_plain_rows(feed, previous_run) -%}

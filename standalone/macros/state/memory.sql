@@ -124,9 +124,18 @@
         {%- do last_run.update({
             'load_type': 'coalesce(extra.key_summary.load_type, ' ~ resequencer.sql_text(previous_run.cursor.type) ~ ')',
             'ignores_load': previous_run.ignores_load | lower,
-            'first_load': previous_run.cursor.first_load | tojson,
-            'first_load_rows': previous_run.cursor.first_load_rows | tojson,
         }) -%}
+    {%- endif -%}
+    {%- if previous_run.cursor.digest -%}
+        {#- The digest is long, so only the keys with the lowest bucket have it. -#}
+        {%- set lowest = previous_run.lowest_bucket -%}
+        {%- set digest -%}
+            if(
+                is_current and bucket <= {{ resequencer.lowest_read_bucket() if lowest is none else lowest }},
+                '{{ previous_run.cursor.digest | tojson | string | replace(' ', '') }}', null
+            )
+        {%- endset -%}
+        {%- do last_run.update({'digest': digest}) -%}
     {%- endif -%}
     {{ resequencer.empty_columns_of_0_5(previous_run) }}
     case

@@ -8,7 +8,7 @@
           lowest_bucket    the lowest bucket of its keys, if the run needs that
           truncates        its truncates, as JSON arrays
           order_types      the types of its order values
-          cursor           see load_cursor
+          cursor           see state_cursor
           unread_filter    the condition for the input rows that this run reads
           ignores_load     whether rows that differ only in the column loaded_at are equal
           ignored_columns  the columns that this leaves out of a comparison
@@ -25,11 +25,10 @@
     {%- set equal_runs = runs | selectattr('input_config_hash', 'eq', resequencer.input_config_hash(spec, feed)) | list -%}
     {#- Release 0.6.0 could store a load time of the future, so its cursor counts only until there is a newer one. -#}
     {%- set trusted_runs = equal_runs | rejectattr('order_types', 'none') | list or equal_runs -%}
-    {#- That release has not stored its first load either. The oldest stored one serves, so that the old loads need not be read. -#}
-    {%- for run in trusted_runs if run.first_load is none and run.load is not none -%}
-        {%- do run.update({'first_load': trusted_runs | map(attribute='oldest_load') | reject('none') | min}) -%}
-    {%- endfor -%}
-    {%- set cursor = resequencer.load_cursor(feed.relation, spec.loaded_at, spec.lookback, trusted_runs, feed.follows_all_loads) -%}
+    {#- The key with the lowest bucket has the newest digest. -#}
+    {%- set lowest = runs | rejectattr('lowest_bucket', 'none') | sort(attribute='lowest_bucket') | first -%}
+    {%- set digest = fromjson(lowest.digest) if lowest and lowest.digest and lowest in trusted_runs else none -%}
+    {%- set cursor = resequencer.state_cursor(spec, feed, trusted_runs, digest) -%}
     {#- The tied versions of a history may differ only in their load time, and a merge cannot make them one. -#}
     {%- set has_such_ties = spec.is_history and runs | selectattr('has_ties') | rejectattr('ignores_load') | list -%}
     {%- set ignores_load = spec.loaded_at is not none and not has_such_ties -%}
@@ -39,7 +38,7 @@
         'exists': exists,
         'types': types,
         'key_count': runs | sum(attribute='key_count'),
-        'lowest_bucket': (runs | map(attribute='lowest_bucket') | reject('none') | sort + [none]) | first,
+        'lowest_bucket': lowest.lowest_bucket if lowest else none,
         'truncates': runs | map(attribute='truncates') | select | unique(case_sensitive=true) | list,
         'order_types': resequencer._stored_order_types(runs, resequencer.order_values(spec, feed), types),
         'cursor': cursor,
@@ -59,7 +58,6 @@
 {% macro changed_arguments_error() -%}
     {%- do return(
         model.name ~ ' was built with other arguments. Fix: restore them, or run this model once with --full-refresh.'
-        ~ ' A full refresh loses the history that the input no longer has, as after retention.'
     ) -%}
 {%- endmacro %}
 
@@ -71,10 +69,10 @@
             string({{ resequencer.stored_column('_last_run', types) }}) as last_run,
             int({{ resequencer.stored_column('_definition', types) }}) as definition,
             bigint(max({{ resequencer.stored_column('_last_load', types) }})) as load,
-            bigint(min({{ resequencer.stored_column('_last_load', types) }})) as oldest_load,
             boolean(max({{ resequencer.stored_column('is_tied', types) }})) as has_ties,
-            {%- if spec.truncated_when or feed.follows_all_loads %}
-            min({{ resequencer.bucket_of(resequencer.struct_of(resequencer.named_columns(spec.key))) }}) as lowest_bucket,
+            {%- if spec.truncated_when or spec.loaded_at %}
+            {%- set bucket = resequencer.bucket_of(resequencer.struct_of(resequencer.named_columns(spec.key))) %}
+            min({{ 'if(is_current, ' ~ bucket ~ ', null)' if spec.is_history else bucket }}) as lowest_bucket,
             {%- else %}
             null as lowest_bucket,
             {%- endif %}

@@ -10,6 +10,7 @@
         types, spec.added_columns + resequencer.columns_of_0_5() | list, 'is_deleted', spec.key
     ) -%}
 
+    {%- do resequencer.check_new_columns(spec.columns, types) -%}
     {#- Without names, Spark itself reports a lost column, because its check refers to it. -#}
     {%- set columns = spec.columns or (of_input and resequencer.named_columns(of_input)) or {} -%}
     {%- for name in resequencer.check_lost_columns(of_input, types, columns) if spec.is_history -%}
@@ -44,6 +45,8 @@
     {{ resequencer.stop_at_gained_columns(
         spec.columns, 'list all columns in the argument columns. A CTE with a variant or a map needs that.'
     ) }}
+    {%- elif not spec.columns and previous_run.exists and resequencer.drops_new_columns() %}
+    {{ resequencer.stop_at_gained_columns(previous_run.types, resequencer.way_to_append()) }}
     {%- endif %}
 {%- endmacro %}
 

@@ -4,7 +4,6 @@
 ) -%}
     {#- The checked `arguments` of latest_state and state_history. docs/model/state-tables.md describes them. -#}
     {%- do resequencer.check_sql_argument('truncated_when', truncated_when) -%}
-    {%- do resequencer.check_cursor_arguments(loaded_at, lookback) -%}
     {%- do resequencer.check_argument((unchanged_when or {}) is mapping, 'unchanged_when', unchanged_when, "{'column': 'SQL'}") -%}
     {%- do resequencer.check_argument(keep_deleted is boolean, 'keep_deleted', keep_deleted, 'true or false') -%}
     {%- if not keep_deleted -%}
@@ -25,7 +24,7 @@
         'changed_at': changed_at,
         'track': resequencer.list_argument('track', track),
         'loaded_at': loaded_at,
-        'lookback': lookback,
+        'lookback': resequencer.checked_lookback(loaded_at, lookback),
     }) -%}
 {%- endmacro %}
 

@@ -1,10 +1,11 @@
-{% macro state_query(spec, feed, previous_run, schema) -%}
+{% macro state_query(spec, feed, previous_run, schema, guard) -%}
     {#-
         latest_state or state_history of a relation, from the input to the result. stored_format.sql has the format that a model stores.
           spec          the arguments and the columns (spec.sql)
           feed          how to read the input: plain rows or Debezium's events (feed.sql)
           previous_run  what an incremental model has stored (previous_run.sql)
           schema        how the input's types compare with the stored ones (schema_checks.sql)
+          guard         the result of check_refresh
         A change is an input row. A version is a distinct change of a key. A state is the key's values as of one version.
         A bucket is a hash of a key. Only the keys up to `last_bucket` store the truncates for later runs (truncates.sql).
         A lateral subquery changes no rows. It keeps a deep stage within the limit of Spark's analyzer.
@@ -13,7 +14,7 @@
     select * from (
     with _changes as (
 
-        -- One row per input row that this run reads. With loaded_at, a later run reads only from the newest stored load on.
+        -- One row per input row that this run reads. With loaded_at, a later run leaves out the old loads that have not changed.
         {{ resequencer.unread_changes(spec, feed, previous_run, schema) }}
 
     ),
@@ -67,7 +68,7 @@
             passes_truncates='bucket <= last_bucket'
         )) }}
 
-    )
+    ){{ ', _result as (' if guard }}
 
     -- state_history has every state, and latest_state has the newest one of each key.
     select
@@ -94,5 +95,11 @@
     where true
         {%- if not spec.is_history %} and is_current{% endif %}
         {%- if not spec.keep_deleted %} and not is_deleted{% endif %}
+    {%- if guard %}
+    )
+
+    select * from _result
+    {{ resequencer.union_with_guard('_result', guard) }}
+    {%- endif %}
     )
 {%- endmacro %}

@@ -1,9 +1,9 @@
 {% macro latest_state(
     relation=none, columns=none, deleted_when=none, ignore_nulls=false,
     key=none, order_by=none, unchanged_when=none, truncated_when=none, keep_deleted=true, ruleset=none,
-    loaded_at=none, lookback=none
+    loaded_at=none, lookback=none, store=none
 ) -%}
-    {{ resequencer._state_table(relation, ruleset, resequencer.state_arguments(
+    {{ resequencer._state_table(relation, ruleset, store, resequencer.state_arguments(
         false, columns, deleted_when, ignore_nulls, key, order_by, unchanged_when, truncated_when, keep_deleted, loaded_at, lookback
     )) }}
 {%- endmacro %}
@@ -11,20 +11,24 @@
 {% macro state_history(
     relation=none, columns=none, deleted_when=none, ignore_nulls=false, changed_at=none,
     key=none, order_by=none, unchanged_when=none, truncated_when=none, keep_deleted=true, track=none, ruleset=none,
-    loaded_at=none, lookback=none
+    loaded_at=none, lookback=none, store=none
 ) -%}
-    {{ resequencer._state_table(relation, ruleset, resequencer.state_arguments(
+    {{ resequencer._state_table(relation, ruleset, store, resequencer.state_arguments(
         true, columns, deleted_when, ignore_nulls, key, order_by, unchanged_when, truncated_when, keep_deleted, loaded_at, lookback,
         changed_at, track
     )) }}
 {%- endmacro %}
 
-{% macro _state_table(relation, ruleset, arguments) -%}
+{% macro _state_table(relation, ruleset, store, arguments) -%}
     {%- do resequencer.check_first_build() -%}
+    {%- set version = ['version_number'] if arguments.is_history else [] -%}
     {%- if ruleset is not none or (relation is string and not arguments.key and not arguments.order_by) -%}
+        {%- do resequencer.configure_store(store, ['sequence_id'] + version) -%}
         {{- resequencer._state_of_ruleset(relation, ruleset, arguments) -}}
     {%- else -%}
-        {{- resequencer._state_of_feed(resequencer.feed_of(relation, arguments)) -}}
+        {%- set feed = resequencer.feed_of(relation, arguments) -%}
+        {%- do resequencer.configure_store(store, feed.arguments.key + version) -%}
+        {{- resequencer._state_of_feed(feed) -}}
     {%- endif -%}
 {%- endmacro %}
 
@@ -35,7 +39,8 @@
     {%- set schema = resequencer.check_state_schema(spec, feed, previous_run) -%}
     {%- do feed.check_input(spec, feed, previous_run) -%}
     {%- do resequencer.upgrade_from_0_5(spec, feed, previous_run) -%}
-    {%- set query = resequencer.state_query(spec, feed, previous_run, schema) -%}
+    {%- set guard = resequencer.check_refresh_of_state(spec, feed, previous_run) -%}
+    {%- set query = resequencer.state_query(spec, feed, previous_run, schema, guard) -%}
     {{- resequencer.fitted_into_view(query, [feed.relation | string, feed.hashed, spec.columns, spec.loaded_at] | join(' ')) -}}
 {%- endmacro %}
 

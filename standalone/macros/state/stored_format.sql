@@ -46,7 +46,7 @@
     {#- The keys of `_last_run`, which is a JSON object. previous_state_run describes the values. -#}
     {%- do return({
         'truncates': 'truncates', 'load_type': 'load_type', 'ignores_load': 'ignores_load', 'input_config_hash': 'reading',
-        'order_types': 'order_types', 'first_load': 'first_load', 'first_load_rows': 'first_load_rows',
+        'order_types': 'order_types', 'digest': 'digest',
     }) -%}
 {%- endmacro %}
 

@@ -16,6 +16,7 @@ from tests.support.releases import (
     RELEASE_0_4,
     RELEASE_0_5,
     RELEASE_0_6,
+    RELEASE_0_7,
     Step,
     write_lake,
 )
@@ -73,7 +74,7 @@ def by_id(project, view, *columns):
         NEWEST,
         *(
             pytest.param(one, marks=pytest.mark.long(part="releases"))
-            for one in (RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6)
+            for one in (RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7)
         ),
     ],
 )
@@ -171,7 +172,7 @@ def test_a_lake_of_format_1_is_migrated_and_continues(project, tmp_path):
 
 
 @pytest.mark.long(part="releases")
-@pytest.mark.parametrize("release", [FORMAT_2, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, NEWEST])
+@pytest.mark.parametrize("release", [FORMAT_2, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, NEWEST])
 def test_a_lake_of_format_2_with_subscriptions_continues(project, new_project, release):
     subscriptions = [
         {"name": "work", "match": {"sequence_id": "job"}, "delivery": "acknowledged"},

@@ -76,6 +76,7 @@ def test_real_uplinks_in_five_loads_get_the_ledger_s_verdicts(project, tmp_path,
             "bake_time": "60s",
             "as_of": clock,
             "loaded_at": "load",
+            "strict_bake_time": True,
         }
         arguments |= {"sort_key": "n", "message_id": "n"} if is_sorted else {"number": "n"}
         user.models(ordered=final_config() + call("resequence", table, sequence="id", **arguments))

@@ -9,24 +9,23 @@ from pyspark.sql import SparkSession
 from tests.support.environments import ROOT, environment_with
 from tests.support.manual import first_table, read
 from tests.support.project import Project
-from tests.support.user_project import UserProject, call, final_config
+from tests.support.user_project import UserProject, call
 
 pytestmark = pytest.mark.long(part="standalone")
 
 DLT = ("dlt[deltalake]==1.31.0", "deltalake==1.8.0", "pandas")
 ARGUMENTS = {
-    "sequence": "parcel", "number": "scan", "arrived_at": "received_at", "bake_time": "10m", "is_last": "is_delivery",
-    "loaded_at": "_dlt_load_id", "as_of": "newest", "lookback": "all",
+    "sequence": "parcel", "number": "scan", "arrived_at": "received_at", "bake_time": "10m", "store": "delta", "loaded_at": "_dlt_load_id",
 }  # fmt: skip
 # Parcel, scan and minute. These times are long past, so the current time as the clock would make A-2 late.
 LOADS = [
     [("A", 1, 0), ("A", 3, 1), ("B", 1, 0), ("B", 3, 1)],
-    [("A", 2, 3), ("A", 3, 4)],
+    [("A", 2, 3), ("A", 3, 12)],
     [("B", 2, 26), ("B", 5, 27)],
 ]
 VERDICTS = [
     ["A 1 released 1", "A 3 pending waiting_for_predecessor", "B 1 released 1", "B 3 pending waiting_for_predecessor"],
-    ["A 1 released 1", "A 2 released 2", "A 3 released 3", "A 3 bypass duplicate", "B 1 released 1", "B 3 pending waiting_for_predecessor"],
+    ["A 1 released 1", "A 2 released 2", "A 3 released 3", "A 3 bypass duplicate", "B 1 released 1", "B 3 released 2"],
     ["A 1 released 1", "A 2 released 2", "A 3 released 3", "A 3 bypass duplicate", "B 1 released 1", "B 2 bypass late", "B 3 released 2",
      "B 5 pending waiting_for_predecessor"],
 ]  # fmt: skip
@@ -63,7 +62,7 @@ def load_with_dlt(folder, scans, **settings):
 
 def test_the_readme_s_call_orders_three_loads(user, tmp_path):
     scans = f"{user.schema}.scans"
-    user.models(ordered_scans=final_config() + call("resequence", repr(scans), **ARGUMENTS))
+    user.models(ordered_scans=call("resequence", repr(scans), **ARGUMENTS))
     for load, wanted in zip(LOADS, VERDICTS, strict=True):
         tables = load_with_dlt(tmp_path / "dlt", load)
         user.rows(f"create table if not exists {scans} using delta location '{tables}/scans'")

@@ -162,6 +162,8 @@ def test_incremental_models_and_views_agree_with_the_oracle(lake, tmp_path, rule
         project.run(
             "--select", "+package:shop", as_of=str(BEGIN + timedelta(hours=run, minutes=30)), **retention
         )
+        if run == 0:
+            project.run("--full-refresh", "--select", *(f"numbers_{macro}" for macro in KEYS))
         for ruleset in rulesets:
             sequences, closed_before = defaultdict(list), set()
             for _, version, lands in (
@@ -173,6 +175,8 @@ def test_incremental_models_and_views_agree_with_the_oracle(lake, tmp_path, rule
             for suffix in ("",) if is_last else ("", "_view"):
                 check(project, ruleset, sequences, suffix, closed_before.__contains__)
     assert project.query("select distinct batch_id from {s}.resequencer__released") == [(runs,)]
+    refused = project.refusal("--full-refresh", "--select", *(f"numbers_{macro}" for macro in KEYS))
+    assert refused.count("would lose stored rows, because its input lacks") == len(KEYS)
 
     project.test("--select", "numbers_state_history")
     project.query("delete from {s}.numbers_state_history where version_number = 2")

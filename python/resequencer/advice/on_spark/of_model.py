@@ -1,4 +1,4 @@
-"""Advise a bake time for a model of `resequence` with `loaded_at`. It needs no ledger.
+"""Advise a bake time for a model of final verdicts. It needs no ledger.
 
 standalone/macros/final_verdicts/stored_format.sql describes the columns that are read here.
 """
@@ -191,7 +191,9 @@ def _sequence_id(sequence: str | list[str] | None) -> Column:
 def _stored_rule(verdicts: DataFrame, sequence: str | list[str] | None, prefix: str) -> dict[str, Any]:
     """The columns of a policy that describe the model's ordering, with the bake time of its newest run."""
     start = sf.col(prefix + "_start")
-    newest = sf.max_by(prefix + "_last_run", prefix + "_run")
+    stored = sf.col(prefix + "_last_run")
+    # Most released rows have only the clock.
+    newest = sf.max_by(stored, sf.when(stored.contains('"definition"'), sf.col(prefix + "_run")))
     ((facts, lowest, highest),) = verdicts.agg(newest, sf.min(start), sf.max(start)).collect()
     if facts and not has_sequence(facts, sequence):
         raise ValueError(f"sequence is {sequence!r}. Write it as in the call that has stored the model.")
@@ -228,8 +230,8 @@ def _check_columns(verdicts: DataFrame, prefix: str) -> None:
     missing = [prefix + name for name in (*_STORED, "_last_number") if not _has(verdicts, prefix + name)]
     if missing:
         raise ValueError(
-            f"The model has no column {missing[0]}. The advice needs all columns of a model of resequence"
-            " with loaded_at. If that call has a prefix, pass it as prefix."
+            f"The model has no column {missing[0]}. The advice needs all columns of a model of final"
+            " verdicts. If that call has a prefix, pass it as prefix."
         )
 
 

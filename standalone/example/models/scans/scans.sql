@@ -5,6 +5,6 @@ select
     parcel,
     scan,
     is_delivery,
-    now() - make_dt_interval(0, 0, minutes_ago) as received_at
+    received_at
 from {{ ref('parcel_scans') }}
 where load_id = {{ var('load', 1) }}

@@ -1,0 +1,73 @@
+{% macro loads_of_input(relation, loaded_at, cursor, identity=[], groups={}, filter='true') -%}
+    {#-
+        Scans the input's loads, and the SQL in the list `identity` that tells its rows apart. `groups` is {name: SQL over `load`}.
+        Returns the `lowest` load, the `newest` one that a cursor counts, the `type` of the loads, and these `groups`:
+          low, high   the bounds of the group's loads. They are none for rows without a load
+          row_count   the number of its rows
+          checksum    a sum of their hashes. A count alone would miss a row that has landed in place of a deleted one
+    -#}
+    {%- set query -%}
+        select
+            {%- for name, sql in groups.items() %}
+            {{ sql }} as {{ name }},
+            {%- endfor %}
+            min(load) as low,
+            max(load) as high,
+            max({{ resequencer.load_for_cursor('load', 'load_type') }}) as newest,
+            max(load) in {{ resequencer.loads_of_now() }} as is_time_of_query,
+            max(load_type = 'time text') as is_time_text,
+            count(*) as row_count,
+            sum({{ resequencer.row_checksum(identity) }}) as checksum
+        from (
+            select
+                {%- for sql in identity %} {{ sql }} as key_{{ loop.index }},{% endfor %}
+                {{ resequencer.load_number(loaded_at, cursor.input_type) }} as load,
+                {{ resequencer.type_of_load(loaded_at, cursor.input_type) }} as load_type
+            from {{ relation }}
+            where {{ filter }}
+        )
+        {%- if groups %}
+        group by {{ range(1, groups | length + 1) | join(', ') }}
+        {%- endif %}
+    {%- endset -%}
+    {%- set found = resequencer.all_rows(query) | selectattr('row_count') | list -%}
+    {%- set type = 'time text' if found | selectattr('is_time_text') | list else cursor.type -%}
+    {%- do resequencer.check_load_type(type, loaded_at, cursor.lookback) if type -%}
+
+    {%- set lowest = (found | map(attribute='low') | reject('none') | sort + [none]) | first -%}
+    {%- if found and lowest is none and cursor.load is none -%}
+        {%- do resequencer.warn_of_input(
+            'No row has a load, so each run reads the whole input. ' ~ loaded_at ~ ' is always null, or text of another form.'
+            ~ ' Fix: give loaded_at a number, a date or a time. Text such as 1772445600.776939 or 2026-01-31 needs no cast.'
+        ) -%}
+    {%- endif -%}
+    {%- do return({
+        'groups': found,
+        'lowest': lowest,
+        'newest': ([none] + found | map(attribute='newest') | reject('none') | sort) | last,
+        'type': type,
+    }) -%}
+{%- endmacro %}
+
+{% macro row_checksum(identity) -%}
+    {#- SQL over `load` and key_1, key_2, … It has 36 bits, so that a sum does not overflow. -#}
+    shiftright(xxhash64(load{% for sql in identity %}, key_{{ loop.index }}{% endfor %}), 28)
+{%- endmacro %}
+
+{% macro conditions_of_ranges(ranges, loaded_at, type) -%}
+    {#- Conditions that cover the loads from `low` to `high` of each range. Ranges are joined across their smallest gaps, to at most 20. -#}
+    {%- set value = resequencer.comparable_load(loaded_at, type) -%}
+    {%- set numbered, gaps = ranges | rejectattr('low', 'none') | sort(attribute='low'), [] -%}
+    {%- for range in numbered[1:] -%}{%- do gaps.append([range.low - numbered[loop.index0].high, loop.index]) -%}{%- endfor -%}
+    {%- set cuts = [0] + (gaps | sort)[-19:] | map(attribute=1) | sort + [numbered | length] -%}
+
+    {%- set conditions = [] -%}
+    {%- for cut in cuts[:-1] if numbered -%}
+        {%- set low, high = numbered[cut].low, numbered[cut:cuts[loop.index]] | map(attribute='high') | max -%}
+        {%- do conditions.append(
+            value ~ ' between ' ~ resequencer.load_literal(low, type) ~ ' and ' ~ resequencer.load_literal(high, type)
+        ) -%}
+    {%- endfor -%}
+    {%- do conditions.append(value ~ ' is null') if numbered | length < ranges | length -%}
+    {%- do return(conditions) -%}
+{%- endmacro %}

@@ -1,0 +1,121 @@
+"""The argument store, new columns, and real arrivals through the README's call."""
+
+import gzip
+import json
+import time
+from fractions import Fraction
+
+import pytest
+import yaml
+from tests.oracle.simulator import newest_clocks
+from tests.support.final_runs import SECOND, VERDICTS, assert_equal, tables_after_runs
+from tests.support.manual import blocks, read
+from tests.support.outside import UPLINKS, needs_outside_data
+from tests.support.user_project import FILE_FORMAT, call, final_config, merged_by
+
+ORDER = {"sequence": "id", "number": "n", "arrived_at": "at"}
+STATE = {"key": "id", "order_by": "n"}
+
+
+def test_store_sets_the_manual_s_config_unless_the_model_overrides_it(user):
+    project = yaml.safe_load((user.root / "dbt_project.yml").read_text())
+    project["models"] = {"+materialized": "table", "+tblproperties": {"delta.appendOnly": "false"}}
+    (user.root / "dbt_project.yml").write_text(yaml.safe_dump(project))
+    model = call("resequence", "'a.b'", **ORDER | {"arrived_at": "received_at"}, store="delta")
+    own = """{{ config(pre_hook="{{ log('a') }}", partition_by='received_at', on_schema_change='fail') }}"""
+    user.models(
+        plain="-- {{ 'config(partition_by=1)' }}\n" + model,
+        before=own + model,
+        after=model + "{{ config({'partition_by': 'received_at'}) }}",
+        iceberg=model.replace("'delta'", "'iceberg'"),
+        history=call("state_history", "'a.b'", key=["shop", "id"], order_by="n", store="delta"),
+    )
+    configs = {node.name: node.config for node in user.dbt("parse").nodes.values()}
+
+    (documented,) = blocks(read("docs/model/final-verdicts.md").split("## The config")[1], "text")
+    for name, value in eval(f"dict({documented})").items():
+        assert configs["plain"].get(name) == value
+    assert configs["plain"].get("tblproperties") == {"delta.appendOnly": "false"}
+    assert configs["before"].on_schema_change == "fail"
+    for name in ("before", "after"):
+        assert (configs[name].get("partition_by"), configs[name].materialized) == (
+            "received_at",
+            "incremental",
+        )
+        assert "received_at" not in str(configs[name].get("options")), (
+            "Delta refuses statistics for a partition"
+        )
+    assert (configs["iceberg"].get("file_format"), configs["iceberg"].get("incremental_predicates")) == (
+        "iceberg",
+        None,
+    )
+    assert configs["history"].unique_key == ["shop", "id", "version_number"]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "said"),
+    [
+        ({"store": "parquet"}, "store is 'parquet', but it must be 'delta' or 'iceberg'"),
+        ({"strict_bake_time": False}, "it must be true, because the call has no store"),
+        ({"store": "delta", "strict_bake_time": "no"}, "it must be true or false"),
+    ],
+)
+def test_a_wrong_argument_stops_the_parse(user, arguments, said):
+    user.models(wrong=call("resequence", "'a.b'", **ORDER | arguments))
+    assert said in user.refusal("parse")
+
+
+def test_an_incremental_model_stores_a_new_column_or_stops(user):
+    def land(*values):
+        user.rows(
+            f"insert into {{s}}.events values (1, {values[0]}, timestamp_seconds({values[0]}){''.join(values[1:])})"
+        )
+
+    user.rows(f"create table {{s}}.events (id int, n int, at timestamp) using {FILE_FORMAT}")
+    land(1)
+    table, cte = f"'{user.schema}.events'", f"with own as (select * from {user.schema}.events) "
+    user.models(
+        ordered=call("resequence", table, **ORDER, store=FILE_FORMAT),
+        latest=call("latest_state", table, **STATE, store=FILE_FORMAT),
+        ignoring=merged_by("id", on_schema_change="ignore") + call("latest_state", table, **STATE),
+        written=final_config() + call("resequence", table, **ORDER, loaded_at="at"),
+        written_state=merged_by("id") + call("latest_state", table, **STATE),
+        written_cte=merged_by("id") + cte + call("latest_state", "'own'", **STATE),
+    )
+    user.dbt("run")
+    user.rows("alter table {s}.events add columns (weight int)")
+    land(2, ", 70")
+    errors = user.errors("run")
+    assert sorted(errors) == ["written", "written_cte", "written_state"]
+    assert all(
+        "The input has the new column weight. Fix: give the macro the argument store" in one
+        for one in errors.values()
+    )
+    assert user.rows("select weight from {s}.ordered order by n") == [(None,), (70,)]
+    assert user.rows("select weight from {s}.latest") == [(70,)]
+    assert user.rows("select n from {s}.ignoring") == [(2,)]
+    if FILE_FORMAT == "delta":
+        assert ("delta.dataSkippingStatsColumns", "_run,settled_run,settled_at,at") in user.rows(
+            "show tblproperties {s}.ordered"
+        )
+
+
+@needs_outside_data
+def test_the_readme_s_incremental_call_orders_real_uplinks_in_five_loads_that_expire(user):
+    with gzip.open(UPLINKS, "rt") as lines:
+        rows = [
+            (place, f"{one['dev_eui']}/{one['devaddr']}", one["fcnt"], one["_timestamp"])
+            for place, one in enumerate(map(json.loads, lines))
+        ]
+    loads = [rows[len(rows) * load // 5 : len(rows) * (load + 1) // 5] for load in range(5)]
+    user.models(
+        scans=f"select place, parcel, scan, timestamp_millis(ms) as received_at from {user.schema}.landed",
+        ordered=blocks(read("README.md"), "sql")[0].replace("'delta'", repr(FILE_FORMAT)),
+    )
+    runs = [[(*row[:3], Fraction(row[3], 1000), False, None) for row in load] for load in loads]
+    clocks = newest_clocks([[row[3] * 1000 for row in load] for load in loads], time.time() * SECOND)
+    for load, wanted in zip(loads, tables_after_runs({"bake_time": "600s"}, runs, clocks), strict=True):
+        user.replace("landed", "place int, parcel string, scan long, ms long", load)
+        user.dbt("run")
+        assert user.log == []
+        assert_equal(user.rows(f"select {VERDICTS} from {{s}}.ordered"), wanted["resequence"], load[0])
