@@ -12,6 +12,7 @@ from bench import (
     adapters,
     change_log,
     comparison,
+    final_shapes,
     final_verdicts,
     growth,
     history,
@@ -31,12 +32,13 @@ from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "peers", *final_verdicts.ROWS, "sort-key", "trade-off", "compare", "macro-growth", "macro-process", "state-relation", "state", "state-keys", "debezium", "first-build", "first-run",
+    "peers", *final_verdicts.ROWS, *final_shapes.ROWS, "sort-key", "trade-off", "compare", "macro-growth", "macro-process", "state-relation", "state-loads", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "hl7", "soak",
 ]  # fmt: skip
 GROUPS = {
     "final": final_verdicts.QUICK_ROWS,
+    "shapes": list(final_shapes.ROWS),
     "waits": list(releases.ROWS),
     "macro": ["peers"],
     "sort": ["peers"],
@@ -97,6 +99,7 @@ def _measure(
         "macro-growth": lambda: macro.growth(lake, count, rounds),
         "macro-process": lambda: macro.whole_process(lake, rounds, baseline),
         "state-relation": lambda: state.of_relation(lake, count, rounds, baseline),
+        "state-loads": lambda: [state.after_many_loads(lake, count, rounds, baseline)],
         "state": lambda: state.of_ruleset(lake, count, rounds, baseline),
         "debezium": lambda: change_log.mirror(lake, count, rounds, baseline),
         "state-keys": lambda: many_keys.growth(lake, arrivals or 5 * MILLION, rounds, baseline),
@@ -117,6 +120,7 @@ def _measure(
         if row in chosen:
             yield from measure()
     yield from final_verdicts.FinalVerdicts(lake, chosen, count, rounds).measure()
+    yield from final_shapes.tenfold(lake, chosen)
     for row in growth.ROWS:
         if row in chosen:
             yield growth.growth(lake, row, arrivals or 200_000, rounds)

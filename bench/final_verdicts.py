@@ -1,4 +1,4 @@
-"""The cost of `resequence` with `loaded_at`. In every row, a streaming job must give the same verdicts and times.
+"""The cost of the README's call. In every row, a streaming job must give the verdicts and times of `strict_bake_time=true`.
 
 Rows that are selected together share their inputs, models and rounds.
 """
@@ -14,14 +14,14 @@ from uuid import uuid4
 
 from bench.jvm_job import jvm_job_seconds
 from bench.lake import ROOT, Lake
-from bench.loaded_input import LOAD_SIZE, MANY_LOADS, ONE_LOAD, SMALL, TIME_PER_ROW, LoadedInput
+from bench.loaded_input import SMALL, LoadedInput
 from bench.macro import stock_process_seconds
 from bench.measures import Measure, in_rounds
 from bench.peers import check_against_job, job_seconds
 
 ROWS = (
     "final-first", "final-python", "final-after-large", "final-small", "final-growth", "final-lookback",
-    "final-lookback-tenfold", "final-lookback-times", "final-process", "final-sequences",
+    "final-process", "final-sequences",
 )  # fmt: skip
 QUICK_ROWS = [row for row in ROWS if row not in ("final-python", "final-process")]
 _EXAMPLE = ROOT / "standalone/example"
@@ -48,7 +48,7 @@ class FinalVerdicts:
 
     @cached_property
     def _large_load(self) -> LoadedInput:
-        return LoadedInput(self._lake, "final", self._count, self._count // 100, ONE_LOAD)
+        return LoadedInput(self._lake, "final", self._count, self._count // 100)
 
     def _from_a_large_load(self) -> Iterator[Measure]:
         """Each round builds the model from one large load, and then adds two small ones."""
@@ -71,7 +71,7 @@ class FinalVerdicts:
         def python_job() -> float:
             folder = lake.home / uuid4().hex
             taken = job_seconds(lake, source.table, folder, source.clock_us)
-            check_against_job(lake, source.model.verdicts, folder)
+            check_against_job(lake, source.strict_model().verdicts, folder)
             return taken
 
         def land_and_run() -> float:
@@ -93,32 +93,24 @@ class FinalVerdicts:
         yield from _measures(rows, times)
 
     def _after_many_loads(self) -> Iterator[Measure]:
-        """Small runs over inputs that keep all their rows. A clone of a model runs with `lookback='all'`."""
-        count, small, plain = self._count, f"{SMALL:,} more rows", "the same without lookback"
-        with_all = f"{small} with lookback='all', after"
+        """Small runs over inputs that keep all their rows. A clone of the larger model runs with `lookback=0`."""
+        count, small = self._count, f"{SMALL:,} more rows"
         rows, needed = self._selected({
-            "final-growth": ("tenfold", "loads", f"{small} after {10 * count:,}", f"after {count:,}"),
-            "final-lookback": ("loads all", "loads", f"{with_all} {count:,} in loads of {LOAD_SIZE:,}", plain),
-            "final-lookback-tenfold": ("tenfold all", "tenfold", f"{with_all} {10 * count:,} in loads of {LOAD_SIZE:,}", plain),
-            "final-lookback-times": ("times all", "times", f"{with_all} {count:,} with a load time each", plain),
+            "final-growth": ("tenfold", "single", f"{small} after {10 * count:,}", f"after {count:,}"),
+            "final-lookback": ("newest", "tenfold", f"{small} after {10 * count:,}, with lookback=0", "the default"),
         })  # fmt: skip
         if not rows:
             return
         sides: dict[str, Callable[[], float]] = {}
         checks = []
-        inputs = {
-            "loads": (count, MANY_LOADS),
-            "tenfold": (10 * count, MANY_LOADS),
-            "times": (count, TIME_PER_ROW),
-        }
-        for name, (size, load) in inputs.items():
+        for name, size in {"single": count, "tenfold": 10 * count}.items():
             if name in needed:
-                source = LoadedInput(self._lake, name, size, count // 100, load)
+                source = LoadedInput(self._lake, name, size, count // 100)
                 print(f"    built {name} in {source.model.run():.1f} s", flush=True)
                 sides[name], models = partial(_land_and_run, source), [source.model]
-                if f"{name} all" in needed:
-                    models.append(source.model.with_all_loads())
-                    sides[f"{name} all"] = models[-1].run
+                if name == "tenfold" and "newest" in needed:
+                    models.append(source.model.with_newest_load())
+                    sides["newest"] = models[-1].run
                 checks.append(partial(source.check, *models))
         times = list(in_rounds(sides, self._rounds))
         for check in checks:
@@ -127,7 +119,7 @@ class FinalVerdicts:
 
     def _whole_process(self) -> Measure:
         """`dbt run` processes on stock dbt-spark with the example's profile, with the parse and Spark's start."""
-        source = LoadedInput(self._lake, "process", LOAD_SIZE, 100, ONE_LOAD)
+        source = LoadedInput(self._lake, "process", 10 * SMALL, 100)
         project = source.model.project
         source.model.run()
         _land_and_run(source)
@@ -184,7 +176,7 @@ class FinalVerdicts:
             f"create table source.sample using delta as select * from {source.table} where {sample}"
         )
         jvm_job_seconds(lake, "source.sample", folder, source.clock_us)
-        check_against_job(lake, f"{source.model.verdicts} and {sample}", folder)
+        check_against_job(lake, f"{source.strict_model().verdicts} and {sample}", folder)
         what, against = f"a load of {count:,} new sequences", f"a first {self._count:,} rows"
         return Measure("final-sequences", what, against, [(taken, first_seconds)])
 

@@ -15,19 +15,9 @@ from bench.measures import arrivals_table
 from bench.peers import check_against_job
 
 SMALL = 1_000
-LOAD_SIZE = 10_000
-# The column `load`, as SQL. `first` is the first position of the rows that land together.
-ONE_LOAD = "bigint({first})"
-MANY_LOADS = f"position div {LOAD_SIZE}"
-TIME_PER_ROW = "timestamp_millis(1767225600000 + position * 5)"
 _MODEL = """
-{{ config(
-    materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='_row_key',
-    partition_by='verdict', incremental_predicates=["DBT_INTERNAL_DEST.verdict = 'pending'"]
-) }}
 {{ resequencer.resequence(
-    '%s', sequence='sequence_id', number='sequence_number', arrived_at='arrived_at', bake_time='%s',
-    tiebreak='position', loaded_at='load', as_of='newest'%s
+    '%s', sequence='sequence_id', number='sequence_number', arrived_at='arrived_at', bake_time='%s', store='delta'%s
 ) }}
 """
 
@@ -35,16 +25,16 @@ _MODEL = """
 class LoadedInput:
     """A Delta table of generated arrivals. A small load continues 100 of its sequences.
 
-    Each load arrives after the one before it. So the verdicts do not depend on when a model or the job runs.
+    Each load arrives after the one before it. So strict verdicts do not depend on when a model or the job runs.
     """
 
-    def __init__(self, lake: Lake, name: str, count: int, sequences: int, load: str) -> None:
-        self.lake, self.table, self._load = lake, f"source.{name}_input", load
+    def __init__(self, lake: Lake, name: str, count: int, sequences: int) -> None:
+        self.lake, self.table = lake, f"source.{name}_input"
         self._small_load = _numbered(lake, arrivals_table(lake, SMALL, 100))
         self._small_span_us = _span_us(self._small_load)
         first = _numbered(lake, arrivals_table(lake, count, sequences))
-        self._write(first, 0)
-        self._start = (count // sequences, _after(first.count()), _span_us(first)[1])
+        self._write(first)
+        self._start = (count // sequences, first.count(), _span_us(first)[1])
         self._sent, self._position, self.clock_us = self._start
         self.job_folder = lake.home / uuid4().hex
         self.model = Model(self, name)
@@ -73,22 +63,29 @@ class LoadedInput:
             f"position + {self._position} as position",
             f"timestamp_micros(unix_micros(arrived_at) + {shift_us}) as arrived_at",
         )
-        self._write(moved, self._position)
-        self._position, self.clock_us = _after(self._position + count), span_us[1] + shift_us
+        self._write(moved)
+        self._position, self.clock_us = self._position + count, span_us[1] + shift_us
 
     def run_job(self) -> float:
         """Let the JVM job order the rows that it has not read. Return its seconds."""
         return jvm_job_seconds(self.lake, self.table, self.job_folder, self.clock_us)
 
-    def check(self, *models: Model) -> None:
-        """Stop unless the models have the verdicts and times of the JVM job."""
-        self.run_job()
-        for model in models:
-            check_against_job(self.lake, model.verdicts, self.job_folder)
+    def strict_model(self) -> Model:
+        """A model with strict timers, built from the whole input. It follows the rule of the jobs."""
+        strict = Model(self, f"strict_{uuid4().hex}", ", strict_bake_time=true")
+        strict.run()
+        return strict
 
-    def _write(self, rows: DataFrame, first: int) -> None:
-        loaded = rows.selectExpr("*", f"{self._load.format(first=first)} as load")
-        loaded.write.format("delta").mode("append").saveAsTable(self.table)
+    def check(self, *models: Model) -> None:
+        """Stop unless strict timers give the JVM job's verdicts and times, and the models have each row and lose no further one."""
+        self.run_job()
+        strict = self.strict_model()
+        check_against_job(self.lake, strict.verdicts, self.job_folder)
+        for model in models:
+            model.check_against(strict)
+
+    def _write(self, rows: DataFrame) -> None:
+        rows.write.format("delta").mode("append").saveAsTable(self.table)
 
 
 class Model:
@@ -107,9 +104,19 @@ class Model:
         """The seconds in which dbt compiles and executes the model."""
         return model_seconds(self._lake, self.project)
 
-    def with_all_loads(self) -> Model:
-        """A clone that continues with `lookback='all'`."""
-        clone = Model(self._source, f"{self.project.name}_all", ", lookback='all'")
+    def check_against(self, strict: Model) -> None:
+        """Stop unless the model has each row of the input once, and bypasses only rows that strict timers bypass."""
+        sql = self._lake.spark.sql
+        digest = "select count(*), sum(hash(position)) from {}"
+        bypassed = "select position from {} where verdict = 'bypass'"
+        if sql(digest.format(self.table)).head() != sql(digest.format(self._source.table)).head():
+            raise SystemExit("The model and its input have different rows.")
+        if not sql(f"{bypassed.format(self.table)} except {bypassed.format(strict.table)}").isEmpty():
+            raise SystemExit("The model has bypassed a row that strict timers keep.")
+
+    def with_newest_load(self) -> Model:
+        """A clone that continues with `lookback=0`."""
+        clone = Model(self._source, f"{self.project.name}_newest", ", lookback=0")
         self._lake.spark.sql(f"create table {clone.table} shallow clone {self.table}")
         return clone
 
@@ -131,8 +138,3 @@ def _span_us(rows: DataFrame) -> tuple[int, int]:
         "unix_micros(min(arrived_at))", "unix_micros(max(arrived_at))"
     ).collect()
     return oldest, newest
-
-
-def _after(position: int) -> int:
-    """The first position of the next load."""
-    return (position // LOAD_SIZE + 1) * LOAD_SIZE

@@ -13,10 +13,7 @@ from bench.measures import Measure, arrivals_table, in_pairs
 from resequencer.cli import report
 
 _MODEL = """
-{{ config(materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='_row_key', partition_by='verdict') }}
-{{ resequencer.resequence(
-    '%s', sequence='sequence_id', arrived_at='arrived_at', bake_time='%s', as_of='newest', loaded_at='position div 10000', %s
-) }}
+{{ resequencer.resequence('%s', sequence='sequence_id', arrived_at='arrived_at', bake_time='%s', store='delta', %s) }}
 """
 _TRADE_OFF = """
 {{ config(materialized='table', file_format='delta') }}

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from bench.lake import ROOT, Lake, seconds
 from bench.macro import model_seconds, user_project
-from bench.measures import Measure, in_rounds
+from bench.measures import Measure, in_pairs, in_rounds
 
 CHANGES = 10_000
 _CONFIG = "{{ config(materialized='incremental', file_format='delta', incremental_strategy='merge', unique_key='sequence_id') }}"
@@ -86,6 +86,35 @@ def of_relation(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[
     if other_times:
         pairs = [(own, other) for (own, _), other in zip(pairs, other_times[-rounds:], strict=True)]
         yield Measure("state-baseline", what, "the baseline", pairs)
+
+
+def after_many_loads(lake: Lake, count: int, rounds: int, baseline: Path) -> Measure:
+    """state-loads: a small run with `loaded_at`, after changes in loads of 10,000. The other side is the baseline's model."""
+
+    def side(name: str, checkout: Path) -> Callable[[], float]:
+        table, landed = f"default.{name}_changes", 0
+        call = _OF_RELATION.replace("default.events", table).replace(
+            "deleted_when", "loaded_at='load', deleted_when"
+        )
+        project = user_project(lake.home / name, _CONFIG + call, checkout)
+
+        def land_and_run(size: int) -> float:
+            nonlocal landed
+            lake.spark.range(landed, landed + size).selectExpr(
+                f"concat('s', id * 7919 % {count // 10}) as sequence_id",
+                "id as sequence_number",
+                f"{landed} + (id - {landed}) div {CHANGES} as load",
+                "if(id % 97 = 0, 'd', 'u') as message_type",
+                "rpad(sha2(string(id), 256), 100, '-') as body",
+            ).write.format("delta").mode("append").saveAsTable(table)
+            landed += size
+            return model_seconds(lake, project)
+
+        land_and_run(count)
+        return partial(land_and_run, 1000)
+
+    pairs = in_pairs(side("loaded", ROOT), side("loaded_before", baseline), rounds, warm_up=2)
+    return Measure("state-loads", f"1,000 changes after {count:,}", "the baseline", pairs)
 
 
 def _land(lake: Lake, table: str, keys: int, batch: int) -> None:
