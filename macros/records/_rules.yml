@@ -1,8 +1,4 @@
 macros:
-  - name: parse_time
-    description: The timestamp that a text stands for, or null. A project can override it (docs/ledger/customizing.md).
-    arguments:
-      - {name: text, type: string, description: SQL for the text.}
   - name: generated_message_id
     description: The id of a message whose record has none. A project can override it (docs/ledger/customizing.md).
     arguments:

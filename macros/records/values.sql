@@ -1,37 +1,3 @@
-{% macro as_integer(expression) -%}
-    {#-
-        Parses text as a bigint, including forms such as 12.0 or 1.2e1. It works on decimal digits, never through a double, and never
-        rounds. A fraction, an overflow or other text gives null.
-    -#}
-    coalesce(
-        try_cast({{ expression }} as bigint),
-        case
-            when {{ expression }} rlike '^\\s*[+-]?[0-9]+[.]0*\\s*$' then try_cast(split_part({{ expression }}, '.', 1) as bigint)
-            when {{ expression }} rlike '[0-9][.]?[eE]' and {{ as_exact_decimal(expression) }} % 1 = 0
-                then try_cast(try_cast({{ expression }} as decimal(20, 0)) as bigint)
-        end
-    )
-{%- endmacro %}
-
-{% macro as_exact_decimal(expression) -%}
-    {#-
-        Parses text, with or without an exponent, as a decimal with 20 digits before the point and 18 after it. The result is null if the
-        text is not such a number, or would need rounding.
-    -#}
-    {#-
-        The value is bounded and limited to 18 places before the cast, because Java would expand 1e-999999999 to round it. A missing
-        exponent is null, because try_cast on an empty string throws and catches an exception for every row.
-    -#}
-    {%- set number = '^\\\\s*[+-]?([0-9]{1,100}([.][0-9]{0,100})?|[.][0-9]{1,100})([eE][+-]?[0-9]{1,9})?\\\\s*$' -%}
-    case
-        when
-            {{ expression }} rlike '{{ number }}'
-            and length(regexp_extract({{ expression }}, '[.]([0-9]*?)0*(?:[eE]|\\s*$)', 1))
-            - coalesce(try_cast(nullif(regexp_extract({{ expression }}, '[eE]([+-]?[0-9]+)', 1), '') as int), 0) <= 18
-            then try_cast({{ expression }} as decimal(38, 18))
-    end
-{%- endmacro %}
-
 {% macro as_numeral(expression) -%}
     {#-
         Encodes a whole number of any length as text that sorts in numeric order. It accepts the forms of as_integer, with exponents of up
@@ -85,4 +51,15 @@
     {%- set quoted = {} -%}
     {%- for name in fields -%}{%- do quoted.update({quoted_name(name): fields[name]}) -%}{%- endfor -%}
     from_json({{ text }}, {{ sql_text(struct_type_of(quoted)) }}, {{ _json_row_options() }})
+{%- endmacro %}
+
+{% macro utc_text(timestamp) -%}
+    {#- A readable timestamp such as 2026-01-31 12:00:00.000000 UTC. date_format would use the session's time zone. -#}
+    case
+        when {{ timestamp }} is not null
+            then concat(
+                to_csv(named_struct('at', {{ timestamp }}), map('timeZone', 'UTC', 'timestampFormat', 'yyyy-MM-dd HH:mm:ss.SSSSSS')),
+                ' UTC'
+            )
+    end
 {%- endmacro %}

@@ -14,7 +14,7 @@ from tests.support.project import copy_of_project
 
 from resequencer.cli.docs import without_injected
 
-MACRO = Path("macros/records/values.sql")
+MACRO = Path("standalone/macros/values/numbers.sql")
 MODEL = "stg_resequencer__records"
 
 

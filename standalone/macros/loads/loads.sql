@@ -1,5 +1,37 @@
 {#- A load is a bigint (load_number). Its `type` is that of loaded_at, or 'time text' for text with a date or a time. -#}
 
+{% macro load_number(sql, type=none) -%}
+    {#-
+        A load as a bigint. A time counts microseconds since 1970. Text with a number of up to 12 digits counts millionths,
+        which keeps the fraction of epoch seconds.
+    -#}
+    {%- set text = resequencer._text_of(sql, type) -%}
+    {%- set of_text -%}
+        coalesce(
+            bigint(try_cast({{ text }} as decimal(18, 6)) * 1000000),
+            try_cast(try_cast({{ text }} as decimal(19, 0)) as bigint),
+            {{ resequencer._microseconds_of_text(text) | indent(4) }}
+        )
+    {%- endset -%}
+    {%- set without_zone = 'unix_micros(timestamp(string(cast(' ~ text ~ " as timestamp_ntz)) || 'Z'))" -%}
+    {%- set of_any -%}
+        case
+            when typeof({{ sql }}) = 'timestamp' then unix_micros(try_cast({{ sql }} as timestamp))
+            when typeof({{ sql }}) in ('date', 'timestamp_ntz') then {{ without_zone }}
+            when typeof({{ sql }}) rlike '^({{ resequencer.whole_number_types() }})$' then try_cast({{ text }} as bigint)
+            when startswith(typeof({{ sql }}), 'string') then {{ of_text | indent(4) }}
+            else raise_error('The argument loaded_at must be a time, a whole number or text. Fix: cast it from ' || typeof({{ sql }}))
+        end
+    {%- endset -%}
+    {%- do return(resequencer._conversion(type, {
+        'timestamp': 'unix_micros(' ~ sql ~ ')',
+        'date|timestamp_ntz': without_zone,
+        resequencer.whole_number_types(): resequencer.exact_bigint(sql, type),
+        'string': of_text,
+        '.*': of_any,
+    })) -%}
+{%- endmacro %}
+
 {% macro type_of_load(loaded_at, type=none) -%}
     {%- if type and not resequencer.is_text_load(type) -%}{%- do return(resequencer.sql_text(type)) -%}{%- endif -%}
     {%- set of_text = 'if(string(' ~ loaded_at ~ ") rlike '^ *[0-9]{4}-', 'time text', 'string')" -%}

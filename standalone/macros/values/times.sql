@@ -1,9 +1,28 @@
+{% macro microseconds_of_time(sql, type=none) -%}
+    {#- A timestamp, a date or ISO 8601 text in microseconds since 1970. A time without a zone is UTC. -#}
+    {%- set valid_years = "between '0001-01-01 00:00:00Z' and '9999-12-31 23:59:59.999999Z'" -%}
+    {%- set of_any -%}
+        case
+            when typeof({{ sql }}) <> 'timestamp' then {{ resequencer._microseconds_of_text('string(' ~ sql ~ ')') | indent(4) }}
+            when try_cast({{ sql }} as timestamp) {{ valid_years }} then unix_micros(try_cast({{ sql }} as timestamp))
+        end
+    {%- endset -%}
+    {%- do return(resequencer._conversion(type, {
+        'timestamp': 'if(' ~ resequencer.operand(sql) ~ ' ' ~ valid_years ~ ', unix_micros(' ~ sql ~ '), null)',
+        'string|date|timestamp_ntz': resequencer._microseconds_of_text(resequencer._text_of(sql, type)),
+        '.*': of_any,
+    })) -%}
+{%- endmacro %}
+
 {% macro as_utc_timestamp(expression, type='string') -%}
     {#- Converts text or a Spark type to a timestamp. A value outside the years 1 to 9999 is null. -#}
     {%- if type == 'timestamp' -%}
-        case when {{ expression }} between timestamp_micros(-62135596800000000) and timestamp_micros(253402300799999999) then {{ expression }} end
+        case
+            when {{ expression }} between timestamp_micros(-62135596800000000) and timestamp_micros(253402300799999999)
+                then {{ expression }}
+        end
     {%- else -%}
-        {{- parse_time(expression if type == 'string' else 'cast(' ~ expression ~ ' as string)') -}}
+        {{- resequencer.parse_time(expression if type == 'string' else 'cast(' ~ expression ~ ' as string)') -}}
     {%- endif -%}
 {%- endmacro %}
 
@@ -38,20 +57,20 @@
     ] -%}
     {%- set parts = "'^\\\\s*(\\\\d{4})-?(\\\\d\\\\d?)-?(\\\\d\\\\d?)(?:[Tt"
     " -]*(\\\\d\\\\d?):?(\\\\d\\\\d?)?:?(\\\\d\\\\d?)?(?:[.,](\\\\d+))?)? *(\\\\S*)\\\\s*$'" -%}
-    {%- set found = _regex_groups(text, parts, ['year', 'month', 'day', 'hour', 'minute', 'second', 'fraction', 'zone']) -%}
+    {%- set found = resequencer._regex_groups(text, parts, ['year', 'month', 'day', 'hour', 'minute', 'second', 'fraction', 'zone']) -%}
     case
         -- The most common formats need no rewriting.
         when {{ text }} rlike '^{{ in_range }}{{ usual }}(Z|[+-][0-9]{2}:[0-9]{2})$' then try_cast({{ text }} as timestamp)
         when {{ text }} rlike '^{{ in_range }}{{ usual }}$' then try_cast(concat({{ text }}, 'Z') as timestamp)
         when {{ text }} rlike '(?i)^\\s*+{{ in_range }}{{ refused }}(?:{{ forms | join('|') }})\\s*$'
             then
-                try_cast({{ _iso_8601_text(found) }} as timestamp)
+                try_cast({{ resequencer._iso_8601_text(found) }} as timestamp)
                 + case
                     when {{ found.hour }} = '24' then interval '1' hour
                     when {{ found.second }} = '60' then interval '1' second
                     else interval '0' second
                 end
-        {{ _written_time_branch(text) }}
+        {{ resequencer._written_time_branch(text) }}
     end
 {%- endmacro %}
 
@@ -112,21 +131,21 @@
         ('^(\\S+ [\\d:]+)(?:[.,](\\d+))? *(?:(?:z|utc|gmt|ut)(?![a-z]))?', '$1.$2\\0 Z'),
         (' Z(?=.)', ' '),
     ] -%}
-    {%- set texts = namespace(date='concat(' ~ text ~ ', ' ~ sql_text(months) ~ ')') -%}
-    {%- for pattern, replacement in date_steps -%}
-        {%- set texts.date = 'regexp_replace(' ~ texts.date ~ ', ' ~ sql_text('(?i)' ~ pattern) ~ ', ' ~ sql_text(replacement) ~ ')' -%}
-    {%- endfor -%}
-    {%- set texts.time = texts.date -%}
-    {%- for pattern, replacement in time_steps -%}
-        {%- set texts.time = 'regexp_replace(' ~ texts.time ~ ', ' ~ sql_text('(?i)' ~ pattern) ~ ', ' ~ sql_text(replacement) ~ ')' -%}
-    {%- endfor -%}
+    {%- set with_date = resequencer._rewritten('concat(' ~ text ~ ', ' ~ resequencer.sql_text(months) ~ ')', date_steps) -%}
+    {%- set with_time = resequencer._rewritten(with_date, time_steps) -%}
     {%- set zone = '[+-]\\d\\d:?\\d\\d|(?!ACT|ART|ECT|[ABCINPS]ST)[A-Z][\\w/+-]*' -%}
     {%- set whole = '^(?!000[01]|9999)\\d{4}-\\d\\d?-\\d\\d? \\d\\d?:\\d\\d:\\d\\d[.]\\d+ (?:' ~ zone ~ ')$' -%}
-    {%- set weekday = 'initcap(regexp_extract(' ~ text ~ ', ' ~ sql_text('(?i)^\\s*(mon|tue|wed|thu|fri|sat|sun)') ~ ', 1))' -%}
+    {%- set weekday = 'initcap(regexp_extract(' ~ text ~ ', ' ~ resequencer.sql_text('(?i)^\\s*(mon|tue|wed|thu|fri|sat|sun)') ~ ', 1))' -%}
     when
         {{ text }} rlike '^[^#]{8,100}$'
-        and {{ weekday }} in ('', dayname(try_cast(regexp_extract({{ texts.date }}, '^[0-9-]+', 0) as date)))
-        then try_cast(regexp_extract({{ texts.time }}, {{ sql_text(whole) }}, 0) as timestamp)
+        and {{ weekday }} in ('', dayname(try_cast(regexp_extract({{ with_date }}, '^[0-9-]+', 0) as date)))
+        then try_cast(regexp_extract({{ with_time }}, {{ resequencer.sql_text(whole) }}, 0) as timestamp)
+{%- endmacro %}
+
+{% macro _rewritten(text, steps) -%}
+    {#- SQL for a text after each step's pattern has been replaced, whatever its case. -#}
+    {{ 'regexp_replace(' * steps | length }}{{ text }}
+    {%- for pattern, replacement in steps %}, {{ resequencer.text_literals(['(?i)' ~ pattern, replacement]) }}){% endfor %}
 {%- endmacro %}
 
 {% macro _regex_groups(text, pattern, names) -%}
@@ -138,13 +157,13 @@
     {%- do return(parts) -%}
 {%- endmacro %}
 
-{% macro utc_text(timestamp) -%}
-    {#- A readable timestamp such as 2026-01-31 12:00:00.000000 UTC. date_format would use the session's time zone. -#}
-    case
-        when {{ timestamp }} is not null
-            then concat(
-                to_csv(named_struct('at', {{ timestamp }}), map('timeZone', 'UTC', 'timestampFormat', 'yyyy-MM-dd HH:mm:ss.SSSSSS')),
-                ' UTC'
-            )
-    end
+{% macro _microseconds_of_text(sql) -%}
+    {#- Spark needs seconds before a zone. Some abbreviations stand for several zones. -#}
+    {%- set text = 'trim(' ~ sql ~ ')' -%}
+        unix_micros(case
+            when {{ text }} rlike '^[0-9]{4}(-[0-9]+){2}([T ][0-9:.]+)?$'
+                then try_cast(string(try_cast({{ text }} as timestamp_ntz)) || 'Z' as timestamp)
+            when {{ text }} rlike '^[0-9]{4}(-[0-9]+){2}[T ](?!.*[0-9 ](ACT|ART|ECT|[ABCINPS]ST)$)'
+                then try_cast(regexp_replace({{ text }}, '[T ][0-9]+:[0-9]{2}(?!:)', '$0:00') as timestamp)
+        end)
 {%- endmacro %}
