@@ -52,7 +52,7 @@ vars:
   resequencer__landing: {format: json, path: seeds/landing}
   # A table or view to read instead.
   resequencer__arrivals_relation: null
-  # The ever-increasing column of that table: whole numbers, timestamps or dates.
+  # The ever-increasing column of that table: whole numbers, timestamps or dates, also as text.
   resequencer__arrivals_cursor: null
   # The partition columns, if the cursor increases only within a partition.
   resequencer__arrivals_cursor_by: null

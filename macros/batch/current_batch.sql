@@ -284,7 +284,7 @@
             where
                 not ({{ lacks_cursor(cursor, fields) }})
                 {%- if after is not none %}
-                and {{ cursor }} > {{ cursor_literal(after) }}
+                and {{ comparable_cursor() }} > {{ cursor_literal(after) }}
                 {%- endif %}
         {%- endset -%}
     {%- endif -%}

@@ -162,7 +162,7 @@
         cast(null as timestamp) as _file_time,
         cast(null as string) as _fault,
         false as _is_unreadable,
-        {{ cursor }} as _intake_cursor,
+        {{ comparable_cursor() }} as _intake_cursor,
         {{ cursor_as_bigint(cursor, fields) }} as _intake,
         cast(null as bigint) as _place,
         hash({{ cursor }}) >= -2147483648 as _is_readable,

@@ -1,6 +1,7 @@
 {% macro cursor_as_bigint(cursor, fields) -%}
     {#-
         Converts the cursor column of an arrivals table to a bigint with the same order: a whole number, or microseconds or days since 1970.
+        Text is read as the model reads a load.
     -#}
     {%- set type = fields.get(cursor, 'bigint') -%}
     {%- if type in integer_types() -%}
@@ -9,11 +10,20 @@
         unix_micros({{ as_utc_timestamp(cursor, type) }})
     {%- elif type == 'date' -%}
         cast(unix_date({{ cursor }}) as bigint)
+    {%- elif is_text_load(type) or modules.re.fullmatch(whole_number_types(), type) -%}
+        {{ load_number(cursor, type) }}
     {%- else -%}
         {%- do setting_error(
-            'resequencer__arrivals_cursor', 'names ' ~ cursor ~ ', which is ' ~ type, 'use a column of whole numbers, timestamps or dates'
+            'resequencer__arrivals_cursor', 'names ' ~ cursor ~ ', which is ' ~ type,
+            'use a column of whole numbers, timestamps, dates or text'
         ) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro comparable_cursor() -%}
+    {#- SQL over the arrivals table that can be compared with a cursor_literal. -#}
+    {%- set cursor = settings().arrivals_cursor -%}
+    {%- do return(comparable_load(cursor, record_fields().get(cursor) if execute else none)) -%}
 {%- endmacro %}
 
 {% macro cursor_literal(position) -%}
@@ -27,41 +37,30 @@
 
 {% macro typed_cursor_literal(position, type) -%}
     {#- A value of a cursor (cursor_as_bigint) as a literal of the cursor's own type. -#}
-    {%- if type == 'timestamp' -%}
-        {%- do return('timestamp_micros(' ~ position ~ ')') -%}
-    {%- elif type == 'timestamp_ntz' -%}
-        {#- This avoids the session's time zone, in which some hours occur twice and others never. -#}
-        {%- set days, rest_us = (position | int) // 86400000000, (position | int) % 86400000000 -%}
-        {%- do return(
-            "(cast(date_from_unix_date(" ~ days ~ ") as timestamp_ntz) + make_dt_interval(0, 0, 0, cast(" ~ rest_us
-            ~ " as decimal(18, 6)) / 1000000))"
-        ) -%}
-    {%- elif type == 'date' -%}
-        {%- do return('date_from_unix_date(' ~ position ~ ')') -%}
-    {%- endif -%}
-    {%- do return(position | string) -%}
+    {%- do return(load_literal(position | int * (86400000000 if type == 'date' else 1), type) | string) -%}
 {%- endmacro %}
 
 {% macro lacks_cursor(cursor, fields) -%}
     {#-
-        Whether a table row has no usable cursor: null, or a time outside the years 1 to 9999. It compares with constants, so that Spark
-        skips files without such rows.
+        Whether a table row has no usable cursor: null, unreadable text, or a time outside the years 1 to 9999.
+        It compares with constants, so that Spark skips files without such rows.
     -#}
     {%- set type = fields.get(cursor) -%}
-    {{ cursor }} is null
+    {{ cursor_as_bigint(cursor, fields) if is_text_load(type) or (type or '').startswith('decimal') else cursor }} is null
     {%- if type in ['timestamp', 'timestamp_ntz'] %} or {{ cursor }} < {{ typed_cursor_literal(-62135596800000000, type) }}
         or {{ cursor }} > {{ typed_cursor_literal(253402300799999999, type) }}
     {%- endif -%}
 {%- endmacro %}
 
 {% macro _cursor_kind() -%}
-    {#- The kind of resequencer__arrivals_cursor: whole numbers, dates or timestamps. None without a cursor. -#}
+    {#- The kind of resequencer__arrivals_cursor: whole numbers, dates, timestamps or text. None without a cursor. -#}
     {%- set cursor = settings().arrivals_cursor -%}
     {%- if cursor is none -%}
         {%- do return(none) -%}
     {%- endif -%}
     {%- set type = record_fields().get(cursor) if execute else none -%}
-    {%- do return('whole numbers' if type in integer_types() else 'dates' if type == 'date' else 'timestamps') -%}
+    {%- if is_text_load(type) -%}{%- do return('text') -%}{%- endif -%}
+    {%- do return('whole numbers' if modules.re.fullmatch(whole_number_types(), type or '') else 'dates' if type == 'date' else 'timestamps') -%}
 {%- endmacro %}
 
 {% macro cursor_text(position) -%}
@@ -69,6 +68,9 @@
     {%- set by = _cursor_kind() -%}
     {%- if by == 'timestamps' -%}
         {%- do return(utc_text('timestamp_micros(' ~ position ~ ')')) -%}
+    {%- elif by == 'text' -%}
+        {#- A number of up to 12 digits is in millionths, and a time is shown as seconds since 1970. -#}
+        {%- do return('regexp_replace(string(' ~ position ~ " * 0.000001BD), '[.]?0*$|E.*', '')") -%}
     {%- endif -%}
     {%- do return('cast(' ~ ('date_from_unix_date(cast(' ~ position ~ ' as int))' if by == 'dates' else position) ~ ' as string)') -%}
 {%- endmacro %}
@@ -77,6 +79,7 @@
     {#- resequencer__arrivals_lookback in intake positions: whole numbers, microseconds, or days (rounded up). -#}
     {%- set lookback = settings().arrivals_lookback -%}
     {%- set by = _cursor_kind() -%}
+    {%- if by == 'text' -%}{%- do return(lookback_in(lookback.text, 'string')) -%}{%- endif -%}
     {%- do return(
         lookback.number if by == 'whole numbers' else lookback.us if by == 'timestamps' else (lookback.us + 86399999999) // 86400000000
     ) -%}
@@ -98,7 +101,7 @@
             'is ' ~ lookback.text ~ ', but ' ~ settings().arrivals_cursor ~ ' is a whole number',
             'use a whole number such as 1000'
         ) -%}
-    {%- elif by != 'whole numbers' and lookback.us is none -%}
+    {%- elif by in ['dates', 'timestamps'] and lookback.us is none -%}
         {%- do setting_error(
             'resequencer__arrivals_lookback',
             'is ' ~ lookback.text ~ ', but ' ~ settings().arrivals_cursor ~ ' counts by ' ~ by,
@@ -131,5 +134,5 @@
 
 {% macro is_read_in_place(kind) -%}
     {#- Whether a batch_position_kind is that of a table whose rows are not copied into resequencer__arrivals. -#}
-    {%- do return((kind or '').removeprefix('messagebox, ') in ['whole numbers', 'dates', 'timestamps']) -%}
+    {%- do return((kind or '').removeprefix('messagebox, ') in ['whole numbers', 'dates', 'timestamps', 'text']) -%}
 {%- endmacro %}

@@ -87,7 +87,7 @@
         where kind = 'record'
         {%- else -%}
         select
-            {{ cursor }} as intake_cursor,
+            {{ comparable_cursor() }} as intake_cursor,
             {{ cursor_as_bigint(cursor, fields) }} as intake,
             xxhash64({{ as_json('struct(*)') }}) as place,
             cast(null as string) as file_path,

@@ -6,6 +6,7 @@
     -#}
     {%- set parts = "'^\\\\s*([+-]?)([0-9]*+)[.]?([0-9]*+)(?:[eE]([+-]?[0-9]+))?\\\\s*$'" -%}
     case
+        when {{ is_formatted_number(expression) }} then null
         when {{ expression }} rlike '^\\s*[+-]?([0-9]+([.][0-9]*)?|[.][0-9]+)([eE][+-]?[0-9]{1,4})?\\s*$' then element_at(transform(transform(
             -- Extracts the digits, and counts those before the decimal point.
             array(struct(

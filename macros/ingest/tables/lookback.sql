@@ -128,11 +128,12 @@
     {#-
         The lowest position that the commits after `version` added to a Delta table of arrivals, from the file
         statistics in its log. OPTIMIZE adds no rows. None if nothing was added or there are no statistics.
-        Statistics cover only the first 32 columns, and are not usable with column mapping.
+        Statistics cover only the first 32 columns, and are not usable with column mapping or for text.
         Unity Catalog forbids reading the log.
     -#}
     {%- set checked = settings() -%}
     {%- set type = record_fields()[checked.arrivals_cursor] -%}
+    {%- if is_text_load(type) -%}{%- do return(none) -%}{%- endif -%}
     {%- set location = run_query('describe detail ' ~ checked.arrivals_relation).columns['location'].values()[0] -%}
 
     {%- set minimums -%}
@@ -170,7 +171,7 @@
                 {{ cursor_as_bigint(checked.arrivals_cursor, record_fields()) }} as intake,
                 1 as counted
             from {{ checked.arrivals_relation }}
-            where {{ _lookback_filter(batch, checked.arrivals_cursor) }}
+            where {{ _lookback_filter(batch, comparable_cursor()) }}
             union all
             select
                 intake,

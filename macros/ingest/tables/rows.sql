@@ -87,7 +87,7 @@
     and (
         {%- for bound in bounds %}
         {{ 'or ' if not loop.first }}{{ _table_partition_filter(landing, fields, bound.path) }}
-        {%- if bound.lowest is not none %} and {{ cursor }} >= {{ typed_cursor_literal(bound.lowest, type) }}{% endif %}
+        {%- if bound.lowest is not none %} and {{ comparable_load(cursor, type) }} >= {{ typed_cursor_literal(bound.lowest, type) }}{% endif %}
         {%- endfor %}
         {%- if with_others %}
         or {{ _unknown_partitions_filter(quoted_name(landing.by[0]), bounds) }}
@@ -271,6 +271,7 @@
         {%- do exceptions.warn(
             'resequencer__arrivals_cursor: ' ~ count ~ ' rows of ' ~ relation ~ ' are not read: ' ~ cursor
             ~ ' is null' ~ (', or outside of the years 1 to 9999' if is_timestamp)
+            ~ (', or text that is no number and no time' if is_text_load(fields.get(cursor)))
             ~ ', so a run cannot tell whether they are new. They have no verdict.'
             ~ ' Fix: give them a value, in the table or in a view.'
         ) -%}

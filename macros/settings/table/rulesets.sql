@@ -74,7 +74,7 @@ ruleset: &ruleset
     about: "`s/regex/replacement/`, applied to the key, or one for each of its parts."}
   key_type: {kind: choice, choices: *key_types, default: sequence, never_null: true, shared: true, tried: {},
     see: ordering-options#keys, about: "`sequence` has consecutive numbers, `arrival` is first in, first out, and the others are sorted."}
-  time_pattern: {kind: words, example: "yyyy-MM-dd HH:mm:ss", unset: the usual forms, see: inputs#numbers-and-times,
+  time_pattern: {kind: words, example: "yyyy-MM-dd HH:mm:ss", unset: the usual forms, see: values#times,
     about: "A Spark datetime pattern for `key_type: time`."}
   max_ahead: {kind: duration, as: max_ahead_us, unordered: own, untried: the stored arrival times depend on it, unset: no limit,
     see: ordering-options#arrival-times-in-the-future, about: "The clock replaces an `arrived_at` that is further ahead of it."}

@@ -9,7 +9,7 @@ settings:
   resequencer__arrivals_relation: {kind: relation, see: inputs#tables,
     about: "A table or view to read instead."}
   resequencer__arrivals_cursor: {kind: column, unset: required with a relation,
-    about: "The ever-increasing column of that table: whole numbers, timestamps or dates."}
+    about: "The ever-increasing column of that table: whole numbers, timestamps or dates, also as text."}
   resequencer__arrivals_cursor_by: {kind: list, each: {kind: column}, or_one: true, filled: true, unique: true, gives: [landing],
     see: inputs#partitions, about: "The partition columns, if the cursor increases only within a partition."}
   resequencer__arrivals_lookback: {kind: distance, unset: "`0`", see: inputs#late-rows,

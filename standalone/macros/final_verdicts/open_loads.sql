@@ -173,5 +173,8 @@
 
 {% macro _range_of(load, cursor) -%}
     {#- The range is 0 at the cursor, -1 above it, and -2 without a load. -#}
+    {%- if load | length > 100 -%}
+        {%- do return(resequencer.with_value('_load', load, resequencer._range_of('_load', cursor))) -%}
+    {%- endif -%}
     coalesce(if({{ load }} > {{ cursor.load }}, -1, floor(1000 * ln(1 + ({{ cursor.load }}D - {{ load }})))), -2)
 {%- endmacro %}

@@ -56,7 +56,8 @@
 
 {% macro conditions_of_ranges(ranges, loaded_at, type) -%}
     {#- Conditions that cover the loads from `low` to `high` of each range. Ranges are joined across their smallest gaps, to at most 20. -#}
-    {%- set value = resequencer.comparable_load(loaded_at, type) -%}
+    {%- set is_text = resequencer.is_text_load(type) -%}
+    {%- set value = '_load' if is_text else resequencer.comparable_load(loaded_at, type) -%}
     {%- set numbered, gaps = ranges | rejectattr('low', 'none') | sort(attribute='low'), [] -%}
     {%- for range in numbered[1:] -%}{%- do gaps.append([range.low - numbered[loop.index0].high, loop.index]) -%}{%- endfor -%}
     {%- set cuts = [0] + (gaps | sort)[-19:] | map(attribute=1) | sort + [numbered | length] -%}
@@ -69,5 +70,7 @@
         ) -%}
     {%- endfor -%}
     {%- do conditions.append(value ~ ' is null') if numbered | length < ranges | length -%}
-    {%- do return(conditions) -%}
+    {%- if not (is_text and conditions) -%}{%- do return(conditions) -%}{%- endif -%}
+    {#- The load of a text is long SQL, so it is written once. -#}
+    {%- do return([resequencer.with_value('_load', resequencer.comparable_load(loaded_at, type), conditions | join(' or '))]) -%}
 {%- endmacro %}

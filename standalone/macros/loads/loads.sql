@@ -5,15 +5,15 @@
         A load as a bigint. A time counts microseconds since 1970. Text with a number of up to 12 digits counts millionths,
         which keeps the fraction of epoch seconds.
     -#}
-    {%- set text = resequencer._text_of(sql, type) -%}
+    {%- set text = resequencer.text_of(sql, type) -%}
     {%- set of_text -%}
         coalesce(
             bigint(try_cast({{ text }} as decimal(18, 6)) * 1000000),
             try_cast(try_cast({{ text }} as decimal(19, 0)) as bigint),
-            {{ resequencer._microseconds_of_text(text) | indent(4) }}
+            unix_micros({{ resequencer.parse_time(text) | indent(4) }})
         )
     {%- endset -%}
-    {%- set without_zone = 'unix_micros(timestamp(string(cast(' ~ text ~ " as timestamp_ntz)) || 'Z'))" -%}
+    {%- set without_zone = resequencer.microseconds_without_zone(text) -%}
     {%- set of_any -%}
         case
             when typeof({{ sql }}) = 'timestamp' then unix_micros(try_cast({{ sql }} as timestamp))
@@ -23,7 +23,7 @@
             else raise_error('The argument loaded_at must be a time, a whole number or text. Fix: cast it from ' || typeof({{ sql }}))
         end
     {%- endset -%}
-    {%- do return(resequencer._conversion(type, {
+    {%- do return(resequencer.conversion(type, {
         'timestamp': 'unix_micros(' ~ sql ~ ')',
         'date|timestamp_ntz': without_zone,
         resequencer.whole_number_types(): resequencer.exact_bigint(sql, type),
@@ -34,7 +34,7 @@
 
 {% macro type_of_load(loaded_at, type=none) -%}
     {%- if type and not resequencer.is_text_load(type) -%}{%- do return(resequencer.sql_text(type)) -%}{%- endif -%}
-    {%- set of_text = 'if(string(' ~ loaded_at ~ ") rlike '^ *[0-9]{4}-', 'time text', 'string')" -%}
+    {%- set of_text = 'if(string(' ~ loaded_at ~ ") rlike '[0-9][-/:]|[A-Za-z]{3}.* [0-9]{4}', 'time text', 'string')" -%}
     {%- set of_any = 'if(startswith(typeof(' ~ loaded_at ~ "), 'string'), " ~ of_text ~ ', typeof(' ~ loaded_at ~ '))' -%}
     {%- do return(of_text if type else of_any) -%}
 {%- endmacro %}

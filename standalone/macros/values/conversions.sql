@@ -6,16 +6,16 @@
 -#}
 
 {% macro exact_boolean(sql, type=none) -%}
-    {%- do return(resequencer._conversion(type, {
+    {%- do return(resequencer.conversion(type, {
         'boolean': resequencer.operand(sql),
-        '.*': 'try_cast(' ~ resequencer._text_of(sql, type) ~ ' as boolean)',
+        '.*': 'try_cast(' ~ resequencer.text_of(sql, type) ~ ' as boolean)',
     })) -%}
 {%- endmacro %}
 
 {% macro is_empty(sql, type=none) -%}
-    {%- do return(resequencer._conversion(type, {
+    {%- do return(resequencer.conversion(type, {
         '\\w*int|decimal.*|float|double|boolean|date|timestamp\\w*': resequencer.operand(sql) ~ ' is null',
-        '.*': 'coalesce(' ~ resequencer._text_of(sql, type) ~ ", '') = ''",
+        '.*': 'coalesce(' ~ resequencer.text_of(sql, type) ~ ", '') = ''",
     })) -%}
 {%- endmacro %}
 
@@ -29,7 +29,7 @@
     {%- do return(sql if modules.re.fullmatch('[\\w.]+|`[^`]+`|\\w+[(][\\w.]*[)]', sql | string) else '(' ~ sql ~ ')') -%}
 {%- endmacro %}
 
-{% macro _conversion(type, conversions) -%}
+{% macro conversion(type, conversions) -%}
     {%- for pattern, sql in conversions.items() -%}
         {%- if modules.re.fullmatch('(?s)' ~ pattern, resequencer._plain_text_type(type)) -%}{%- do return(sql) -%}{%- endif -%}
     {%- endfor -%}
@@ -40,6 +40,6 @@
     {%- do return(modules.re.sub('^(var)?char[(][0-9]+[)]$', 'string', type or '')) -%}
 {%- endmacro %}
 
-{% macro _text_of(sql, type) -%}
+{% macro text_of(sql, type) -%}
     {%- do return(resequencer.operand(sql) if resequencer._plain_text_type(type) == 'string' else 'string(' ~ sql ~ ')') -%}
 {%- endmacro %}

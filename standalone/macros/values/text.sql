@@ -12,6 +12,12 @@
     {% for text in texts %}{{ resequencer.sql_text(text) }}{{ ', ' if not loop.last }}{% endfor %}
 {%- endmacro %}
 
+{% macro sql_pattern(pattern) -%}
+    {#- A constant for a regular expression of this package. dbt-glue halves backslashes, so a tilde stands for each. -#}
+    {%- set literal = resequencer.sql_text(pattern.replace('\\', '~')) -%}
+    {%- do return('replace(' ~ literal ~ ", '~', char(92))" if '\\' in pattern else literal) -%}
+{%- endmacro %}
+
 {% macro pattern_of_text(text) -%}
     {#- A regular expression that matches exactly this text. It avoids backslashes where it can, because dbt-glue halves them. -#}
     {%- for one in text | list -%}

@@ -1,29 +1,36 @@
 {% macro microseconds_of_time(sql, type=none) -%}
-    {#- A timestamp, a date or ISO 8601 text in microseconds since 1970. A time without a zone is UTC. -#}
-    {%- set valid_years = "between '0001-01-01 00:00:00Z' and '9999-12-31 23:59:59.999999Z'" -%}
-    {%- set of_any -%}
+    {#- A timestamp, a date or a time as text in microseconds since 1970. A time without a zone is UTC. -#}
+    {%- if type == 'timestamp' -%}
+        {%- do return('if(' ~ resequencer.operand(sql) ~ ' ' ~ resequencer._in_valid_years() ~ ', unix_micros(' ~ sql ~ '), null)') -%}
+    {%- elif type in ['date', 'timestamp_ntz'] -%}
+        {%- set is_valid = 'year(' ~ sql ~ ') between 1 and 9999' -%}
+        {%- do return('if(' ~ is_valid ~ ', ' ~ resequencer.microseconds_without_zone('string(' ~ sql ~ ')') ~ ', null)') -%}
+    {%- endif -%}
+
+    {%- set of_text = 'unix_micros(' ~ resequencer.parse_time(resequencer.text_of(sql, type)) ~ ')' -%}
+    {%- if type -%}{%- do return(of_text) -%}{%- endif -%}
         case
-            when typeof({{ sql }}) <> 'timestamp' then {{ resequencer._microseconds_of_text('string(' ~ sql ~ ')') | indent(4) }}
-            when try_cast({{ sql }} as timestamp) {{ valid_years }} then unix_micros(try_cast({{ sql }} as timestamp))
+            when typeof({{ sql }}) <> 'timestamp' then {{ of_text | indent(4) }}
+            when try_cast({{ sql }} as timestamp) {{ resequencer._in_valid_years() }} then unix_micros(try_cast({{ sql }} as timestamp))
         end
-    {%- endset -%}
-    {%- do return(resequencer._conversion(type, {
-        'timestamp': 'if(' ~ resequencer.operand(sql) ~ ' ' ~ valid_years ~ ', unix_micros(' ~ sql ~ '), null)',
-        'string|date|timestamp_ntz': resequencer._microseconds_of_text(resequencer._text_of(sql, type)),
-        '.*': of_any,
-    })) -%}
+{%- endmacro %}
+
+{% macro microseconds_without_zone(text) -%}
+    {#- The text of a date or a timestamp_ntz, read as UTC. -#}
+    unix_micros(try_cast(string(try_cast({{ text }} as timestamp_ntz)) || 'Z' as timestamp))
 {%- endmacro %}
 
 {% macro as_utc_timestamp(expression, type='string') -%}
     {#- Converts text or a Spark type to a timestamp. A value outside the years 1 to 9999 is null. -#}
     {%- if type == 'timestamp' -%}
-        case
-            when {{ expression }} between timestamp_micros(-62135596800000000) and timestamp_micros(253402300799999999)
-                then {{ expression }}
-        end
+        case when {{ expression }} {{ resequencer._in_valid_years() }} then {{ expression }} end
     {%- else -%}
         {{- resequencer.parse_time(expression if type == 'string' else 'cast(' ~ expression ~ ' as string)') -}}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _in_valid_years() -%}
+    between timestamp_micros(-62135596800000000) and timestamp_micros(253402300799999999)
 {%- endmacro %}
 
 {% macro parse_time(text) -%}
@@ -32,13 +39,13 @@
 
 {% macro default__parse_time(text) -%}
     {#-
-        Converts text to a timestamp. A value without a zone is UTC, whatever the session's time zone is. docs/ledger/inputs.md lists the
+        Converts text to a timestamp. A value without a zone is UTC, whatever the session's time zone is. docs/reference/values.md lists the
         accepted forms. An ambiguous value, or one outside the years 1 to 9999, is null. Digits beyond microseconds are truncated.
     -#}
     {%- set usual = '[0-9]{4}-[0-9]{2}-[0-9]{2}[T ]([01][0-9]|2[0-3]):[0-9]{2}:[0-5][0-9]([.][0-9]+)?' -%}
     {#- A zone, or the end of the last day, could move the value outside the years 1 to 9999. -#}
     {%- set in_range = '(?!0000|(?:0001-?0?1-?0?1|9999-?12-?31)[T'
-    ' -](?:24|23:?59:?60|[^/]*(?:/|[+-](?!00(?::?00)?\\\\s*$)[0-9:]+\\\\s*$)))' -%}
+    ' -](?:24|23:?59:?60|[^/]*(?:/|[+-](?!00(?::?00)?\\s*$)[0-9:]+\\s*$)))' -%}
     {%- set extended,
         basic = '[0-9]{1,2}:[0-9]{1,2}(?::[0-9]{1,2}(?:[.,][0-9]+)?)?',
         '[0-9]{2}(?:[0-9]{2}(?:[0-9]{2}(?:[.,][0-9]+)?)?)?' -%}
@@ -48,21 +55,25 @@
         Java uses each of these abbreviations for several zones, and AM and PM are not zones. On the first and the last day, a named
         zone could move the value out of range.
     -#}
-    {%- set refused = '(?!.*[0-9 ](?:ACT|ART|ECT|[ABCINPS]ST|[AP]M)\\\\b|(?:0001-?0?1-?0?1|9999-?12-?31)[T -].*[0-9'
-    ' ](?!(?:Z|UTC?|GMT)\\\\b)[A-Z])' -%}
+    {%- set refused = '(?!.*[0-9 ](?:ACT|ART|ECT|[ABCINPS]ST|[AP]M)\\b|(?:0001-?0?1-?0?1|9999-?12-?31)[T -].*[0-9'
+    ' ](?!(?:Z|UTC?|GMT)\\b)[A-Z])' -%}
     {%- set forms = [
-        '[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}', '(?:19|20|21)[0-9]{6}', '[0-9]{8}-[0-9]{2}:[0-9]{2}:[0-9]{2}(?:[.,][0-9]+)?' ~ zone,
+        '[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}(?: [0-9]{2})?', '(?:19|20|21)[0-9]{6}',
+        '[0-9]{8}-[0-9]{2}:[0-9]{2}:[0-9]{2}(?:[.,][0-9]+)?' ~ zone,
         '(?:[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}|[0-9]{8})(?:T(?:' ~ extended ~ '|' ~ basic ~ ')| +' ~ extended ~ ')' ~ zone,
         '(?:19|20)[0-9]{10}(?:[0-9]{2}(?:[.][0-9]+)?)?(?:[+-][0-9]{4})?',
     ] -%}
-    {%- set parts = "'^\\\\s*(\\\\d{4})-?(\\\\d\\\\d?)-?(\\\\d\\\\d?)(?:[Tt"
-    " -]*(\\\\d\\\\d?):?(\\\\d\\\\d?)?:?(\\\\d\\\\d?)?(?:[.,](\\\\d+))?)? *(\\\\S*)\\\\s*$'" -%}
+    {%- set parts = resequencer.sql_pattern(
+        '^\\s*(\\d{4})-?(\\d\\d?)-?(\\d\\d?)(?:[Tt -]*(\\d\\d?):?(\\d\\d?)?:?(\\d\\d?)?(?:[.,](\\d+))?)? *(\\S*)\\s*$'
+    ) -%}
     {%- set found = resequencer._regex_groups(text, parts, ['year', 'month', 'day', 'hour', 'minute', 'second', 'fraction', 'zone']) -%}
     case
         -- The most common formats need no rewriting.
-        when {{ text }} rlike '^{{ in_range }}{{ usual }}(Z|[+-][0-9]{2}:[0-9]{2})$' then try_cast({{ text }} as timestamp)
-        when {{ text }} rlike '^{{ in_range }}{{ usual }}$' then try_cast(concat({{ text }}, 'Z') as timestamp)
-        when {{ text }} rlike '(?i)^\\s*+{{ in_range }}{{ refused }}(?:{{ forms | join('|') }})\\s*$'
+        when {{ text }} rlike {{ resequencer.sql_pattern('^' ~ in_range ~ usual ~ '(Z|[+-][0-9]{2}:[0-9]{2})$') }}
+            then try_cast({{ text }} as timestamp)
+        when {{ text }} rlike {{ resequencer.sql_pattern('^' ~ in_range ~ usual ~ '$') }}
+            then try_cast(concat({{ text }}, 'Z') as timestamp)
+        when {{ text }} rlike {{ resequencer.sql_pattern('(?i)^\\s*+' ~ in_range ~ refused ~ '(?:' ~ forms | join('|') ~ ')\\s*$') }}
             then
                 try_cast({{ resequencer._iso_8601_text(found) }} as timestamp)
                 + case
@@ -135,17 +146,20 @@
     {%- set with_time = resequencer._rewritten(with_date, time_steps) -%}
     {%- set zone = '[+-]\\d\\d:?\\d\\d|(?!ACT|ART|ECT|[ABCINPS]ST)[A-Z][\\w/+-]*' -%}
     {%- set whole = '^(?!000[01]|9999)\\d{4}-\\d\\d?-\\d\\d? \\d\\d?:\\d\\d:\\d\\d[.]\\d+ (?:' ~ zone ~ ')$' -%}
-    {%- set weekday = 'initcap(regexp_extract(' ~ text ~ ', ' ~ resequencer.sql_text('(?i)^\\s*(mon|tue|wed|thu|fri|sat|sun)') ~ ', 1))' -%}
+    {%- set weekdays = resequencer.sql_pattern('(?i)^\\s*(mon|tue|wed|thu|fri|sat|sun)') -%}
+    {%- set weekday = 'initcap(regexp_extract(' ~ text ~ ', ' ~ weekdays ~ ', 1))' -%}
     when
         {{ text }} rlike '^[^#]{8,100}$'
-        and {{ weekday }} in ('', dayname(try_cast(regexp_extract({{ with_date }}, '^[0-9-]+', 0) as date)))
-        then try_cast(regexp_extract({{ with_time }}, {{ resequencer.sql_text(whole) }}, 0) as timestamp)
+        and {{ weekday }} in ('', date_format(try_cast(regexp_extract({{ with_date }}, '^[0-9-]+', 0) as date), 'E'))
+        then try_cast(regexp_extract({{ with_time }}, {{ resequencer.sql_pattern(whole) }}, 0) as timestamp)
 {%- endmacro %}
 
 {% macro _rewritten(text, steps) -%}
     {#- SQL for a text after each step's pattern has been replaced, whatever its case. -#}
     {{ 'regexp_replace(' * steps | length }}{{ text }}
-    {%- for pattern, replacement in steps %}, {{ resequencer.text_literals(['(?i)' ~ pattern, replacement]) }}){% endfor %}
+    {%- for pattern, replacement in steps -%}
+        , {{ resequencer.sql_pattern('(?i)' ~ pattern) }}, {{ resequencer.sql_pattern(replacement) }})
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro _regex_groups(text, pattern, names) -%}
@@ -155,15 +169,4 @@
         {%- do parts.update({name: 'regexp_extract(' ~ text ~ ', ' ~ pattern ~ ', ' ~ loop.index ~ ')'}) -%}
     {%- endfor -%}
     {%- do return(parts) -%}
-{%- endmacro %}
-
-{% macro _microseconds_of_text(sql) -%}
-    {#- Spark needs seconds before a zone. Some abbreviations stand for several zones. -#}
-    {%- set text = 'trim(' ~ sql ~ ')' -%}
-        unix_micros(case
-            when {{ text }} rlike '^[0-9]{4}(-[0-9]+){2}([T ][0-9:.]+)?$'
-                then try_cast(string(try_cast({{ text }} as timestamp_ntz)) || 'Z' as timestamp)
-            when {{ text }} rlike '^[0-9]{4}(-[0-9]+){2}[T ](?!.*[0-9 ](ACT|ART|ECT|[ABCINPS]ST)$)'
-                then try_cast(regexp_replace({{ text }}, '[T ][0-9]+:[0-9]{2}(?!:)', '$0:00') as timestamp)
-        end)
 {%- endmacro %}

@@ -264,9 +264,7 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
     assert "resequencer__arrivals_cursor names ofset, which is not a column of" in refused(
         arrivals_cursor="ofset"
     )
-    assert "resequencer__arrivals_cursor names message_id, which is string" in refused(
-        arrivals_cursor="message_id"
-    )
+    assert "resequencer__arrivals_cursor names other, which is float" in refused(arrivals_cursor="other")
     assert "resequencer__arrivals_cursor_by names other, which is float" in refused(
         arrivals_cursor_by=["partition", "other"]
     )
