@@ -1,9 +1,9 @@
 """Bake timers, and keys that are sorted but not contiguous (QBroker's baking mode, static mode and claims)."""
 
 from abc import abstractmethod
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
-from .buffer import Buffer, Message
+from .buffer import Buffer, Landed, Message
 from .contract import Claim, Outcome, Reason, Verdict
 
 
@@ -63,6 +63,13 @@ class OrderedBuffer(BakingBuffer):
         for message in sorted(self.held, key=lambda m: m.release_order):
             if message.number <= up_to:
                 self.release(message, now_us)
+
+    def message_of(self, landed: Landed) -> Message:
+        """A time key that lies after its own arrival starts its timer only at that time."""
+        message = super().message_of(landed)
+        if not self.ruleset.has_time_keys:
+            return message
+        return replace(message, baking_since_us=max(message.effective_us, message.number))
 
     def rejection(self, message: Message) -> tuple[Outcome, Reason] | None:
         """Every key is valid. ``start`` and ``step`` apply only to contiguous numbers."""

@@ -51,6 +51,7 @@ class Ruleset:
       first.
     * ``restart_…`` are the fields of ``restart``. Distances are differences between numbers.
     * ``strict_bake_time`` is false only for the model's final verdicts, which have no further modes.
+    * ``compares_every_copy`` and ``has_time_keys`` are rules of the model, too. A time key counts microseconds.
     """
 
     key_type: KeyType = "sequence"
@@ -88,6 +89,8 @@ class Ruleset:
     reopen_after_us: int | None = None
     unique_ids_us: int | None = None
     strict_bake_time: bool = True
+    compares_every_copy: bool = False
+    has_time_keys: bool = False
 
     @property
     def restarts(self) -> bool:

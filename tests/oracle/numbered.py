@@ -310,6 +310,7 @@ class NumberedBuffer(BakingBuffer):
         * It is a ``conflicting_duplicate`` if the bodies differ (null counts as a body) and the first is
           still held at the duplicate's effective arrival. Event order decides ties: the first is still held
           if the arrival that releases it has the same time but a later ingest position.
+          With ``compares_every_copy``, the first need not be held.
         * With ``duplicates: replace``, it replaces a copy that is not ready.
         * A new number up to ``highest_ready`` was skipped or, with ``auto``, is below the first release. Its
           first copy is late, and further copies are duplicates.
@@ -318,7 +319,8 @@ class NumberedBuffer(BakingBuffer):
         if first is not message and self.ruleset.duplicates == "replace" and first in self.unbaked:
             self.replace_copy(first, message)
         elif first is not message:
-            conflicting = first in self.held and first.arrival.body != message.arrival.body
+            is_compared = self.ruleset.compares_every_copy or first in self.held
+            conflicting = is_compared and first.arrival.body != message.arrival.body
             self.reject(message, "bypass", "conflicting_duplicate" if conflicting else "duplicate")
         elif self.highest_ready is not None and message.number <= self.highest_ready:
             self.reject(message, "bypass", "late")

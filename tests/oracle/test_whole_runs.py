@@ -46,6 +46,19 @@ def test_a_number_above_the_last_one_starts_no_timer():
     ]
 
 
+@pytest.mark.parametrize("is_strict", [False, True])
+def test_a_time_key_in_the_future_makes_no_message_late(is_strict):
+    runs, keys = [(20, (900, 0)), (40, (22, 25))], replace(KEYS, strict_bake_time=is_strict)
+    assert verdicts(keys, *runs) == [("released", 10), ("late", 25)]
+    assert verdicts(replace(keys, has_time_keys=True), *runs) == [("baking", None), ("released", 35)]
+
+
+def test_the_model_compares_a_copy_with_a_released_message():
+    copies = tuple(Arrival(str(at), 1, at, body) for at, body in enumerate("aab"))
+    result = simulate(replace(NUMBERS, compares_every_copy=True), [Run(9, copies)])
+    assert [one.reason for one in result.verdicts] == [None, "duplicate", "conflicting_duplicate"]
+
+
 @pytest.mark.parametrize(
     "ruleset", [NUMBERS, KEYS, replace(NUMBERS, start="auto")], ids=["numbers", "keys", "auto"]
 )
