@@ -137,9 +137,9 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         text_order=as_table + call("latest_state", table, key="id", order_by="string(n * 3)"),
         no_time=call("missing_numbers", table, number="n", arrived_at="load"),
         no_number=as_table + call("sequence_status", table, number="'INV-' || n"),
-        odd_load=call("latest_state", table, **STATE, loaded_at="load / 2"),
-        no_load=as_table + call("latest_state", table, **STATE, loaded_at="note"),
-        other_unit=call("latest_state", table, **STATE, loaded_at="load", lookback="1h"),
+        odd_load=merged_by("id") + call("latest_state", table, **STATE, loaded_at="load / 2"),
+        no_load=merged_by("n") + call("latest_state", table, key="n", order_by="n", loaded_at="note"),
+        other_unit=merged_by("id") + call("latest_state", table, **STATE, loaded_at="load", lookback="1h"),
     )
     errors = user.errors("run")
     for model, said in {
@@ -151,13 +151,13 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         "partial": "The config merge_update_columns",
         "null_key": "key column id is null",
         "no_time": "arrived_at, such as timestamp_millis(load)",
+        "text_order": "write cast(string(n * 3) as decimal(38,0))",
         "odd_load": "Its type is double",
         "other_unit": "must be a whole number, because",
     }.items():
         assert said in errors[model]
     assert len(errors["null_key"].splitlines()) < 12
     for said in (
-        "write cast(string(n * 3) as decimal(38,0))",
         "no_number: No row of the input is valid",
         "no_load: No row has a load",
     ):

@@ -106,7 +106,7 @@ def test_a_changed_column_gives_the_right_table_or_an_error_with_a_way_on(user, 
         "The order value n has changed its type to timestamp, but retyped stores bigint" in errors["retyped"]
     )
     assert len(errors.pop("retyped").splitlines()) < 12
-    assert re.search("(?s)OVERFLOW.*`part`", errors.pop("overflows"))
+    assert re.search("The column part has changed its type.*would change the value", errors.pop("overflows"))
     assert "stores decimal(10,2), which would change the value 0.0049. Fix" in errors.pop("rounds")
     assert "stores array<int>, which would change the value [5000000000]" in errors.pop("inner")
     assert errors == {}

@@ -51,6 +51,7 @@ def test_the_example_builds(user):
     assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 7
     first = user.log
     user.dbt("run", "--profile", "shop", "--select", "scans+", "--vars", "{load: 2}")
+    assert [*user.row_warnings, *(line for line in first + user.log if "Warning" in line)] == []
     assert_prints_the_manual_s_tables("\n" + "\n".join([*first, *user.log]) + "\n")
 
 

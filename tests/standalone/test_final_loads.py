@@ -16,7 +16,6 @@ from tests.support.final_runs import (
     tables_after_runs,
     trade_off_of,
 )
-from tests.support.manual import blocks, read
 from tests.support.plain_sequences import ARGUMENTS, COLUMNS, RULES, draw_events
 from tests.support.user_project import FILE_FORMAT, call, final_config, merged_by
 
@@ -173,29 +172,28 @@ def test_incremental_runs_notice_a_late_commit_and_a_row_that_the_model_has_lost
     assert run()[0] == [(1, 1, 1), (1, 2, 2), (2, 1, 4), (3, 1, 3)]
 
 
-def test_incremental_models_keep_the_rows_of_one_time_that_two_loads_split(user):
-    def run(*rows, body="body"):
+def test_incremental_models_stop_if_a_row_of_a_split_load_may_be_new_or_edited(user):
+    def run(*rows):
         user.replace("landed", "second int, body string", rows)
-        user.models(
-            events=f"select timestamp_seconds(second) as at, {body} as body from {user.schema}.landed"
-        )
-        user.dbt("run")
+        return user.errors("run")
 
-    arguments = {"sort_key": "at", "arrived_at": "at", "bake_time": "1s", "store": FILE_FORMAT}
+    arguments = {"arrived_at": "at", "bake_time": "1s", "store": FILE_FORMAT}
+    cte = "with own as (select * from {{ ref('events') }}) "
     user.models(
-        of_view=call("resequence", "ref('events')", **arguments),
-        of_cte="with own as (select * from {{ ref('events') }}) " + call("resequence", "'own'", **arguments),
+        events=f"select second, timestamp_seconds(second) as at, body from {user.schema}.landed",
+        of_view=call("resequence", "ref('events')", sort_key="at", **arguments),
+        of_cte=cte + call("resequence", "'own'", sort_key="at", **arguments),
+        numbered=call("resequence", "ref('events')", number="second", **arguments),
     )
-    run((1, "a"), (2, "b"))
-    run((2, "c"), (3, "d"), (4, "e"))
-    run((2, "c"), (3, "d"), (4, "e"), (5, "f"), body="upper(body)")
-    for name in ("of_view", "of_cte"):
-        assert (
-            "".join(
-                row[0] for row in user.rows(f"select body from {{s}}.{name} order by at, release_position")
-            )
-            == "abcdeF"
-        )
+    assert run((1, "a"), (2, "b")) == {}
+    errors = run((2, "c"))
+    assert {name: "a new row or an edited one" in error for name, error in errors.items()} == {
+        "of_view": True,
+        "of_cte": True,
+    }
+    assert run((2, "b"), (2, "c"), (3, "d")) == {}
+    for name in ("of_view", "of_cte", "numbered"):
+        assert user.rows(f"select body from {{s}}.{name} order by 1") == [(one,) for one in "abcd"]
 
 
 def test_the_incremental_clock_follows_the_data_but_no_time_from_the_future(user):
@@ -255,9 +253,8 @@ def test_incremental_models_read_the_rows_of_a_pre_hook_and_forget_erased_ones(u
     )
     user.dbt("run")
 
-    (erasure,) = (one for one in blocks(read("docs/model/final-verdicts.md"), "sql") if "order_id = 7" in one)
-    for statement in erasure.split(";"):
-        user.rows(statement.replace("from ", "from {s}."))
+    for name in ("order_events", "ordered_versions"):
+        user.rows(f"delete from {{s}}.{name} where order_id = 7")
     user.rows("alter table {s}.other add columns (gained int)")
     user.replace("staged", f"{ORDERS}, gained int", [(1, 1, 20, 4, 8), (2, 1, 9000, 6, 9)])
     user.dbt("run")
@@ -279,7 +276,8 @@ def test_incremental_models_follow_text_and_a_load_in_the_future(user):
         ordered=final_config() + call("resequence", table, **ORDER | {"loaded_at": "text"}, lookback=1),
     )
     user.models(
-        of_days=call("latest_state", table, **state, loaded_at="string(date_from_unix_date(n))", lookback=2),
+        of_days=merged_by("id")
+        + call("latest_state", table, **state, loaded_at="string(date_from_unix_date(n))", lookback=2),
         of_now=final_config() + call("resequence", table, **ORDER | {"loaded_at": "string(now())"}),
         moving=call(
             "resequence", table, number="n", arrived_at="now() - interval 5 minutes", store=FILE_FORMAT

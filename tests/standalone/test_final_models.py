@@ -56,19 +56,21 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     properties["models"][0] |= contract["models"][0]
     (user.root / "models/tests.yml").write_text(yaml.safe_dump(properties))
     table = user.append("raw", COLUMNS, [(7, 1, "a", 1), (7, 3, "b", 1)]).strip("'")
-    user.models(order_events=f"select *, timestamp_seconds(load_id) as received_at from {table}")
+    user.models(
+        order_events=f"select order_id, version, upper(status) as status, timestamp_seconds(load_id) as received_at from {table}"
+    )
     user.dbt("run", "--select", "+consumer")
 
     user.append("raw", COLUMNS, [(7, 2, "c", 2), (7, 3, "b", 2), (8, 2, "d", 2)])
     user.models(
-        order_events=f"select order_id, version, upper(status) as status, load_id, timestamp_seconds(load_id) as received_at from {table}"
+        order_events=f"select order_id, version, if(version = 1, 'edited', upper(status)) as status, timestamp_seconds(load_id) as received_at from {table}"
     )
     assert [one.status for one in user.dbt("build")].count("pass") == 5
-    assert user.log == []
+    assert user.log + user.row_warnings == []
     header, *wanted = first_table(PAGE)
     shown = ", ".join(f"nvl(string({name}), '')" for name in header)
     found = user.rows(
-        f"select {shown} from {{s}}.ordered_versions where order_id = 7 order by load_id, version"
+        f"select {shown} from {{s}}.ordered_versions where order_id = 7 order by received_at, version"
     )
     assert list(map(list, found)) == wanted
 
@@ -103,7 +105,7 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
     assert list(row.asDict())[9:] == [
         "_row_key", "settled_run", "_number", "_arrived_us", "_last_number", "_total", "_start", "_run", "_last_load", "_last_run",
     ]  # fmt: skip
-    assert row[9:-1] == ("1-B1664E2DBC7A5EB-2", None, 3, 1_000_000, None, None, 1, 1, 1)
+    assert row[9:-1] == ("1-B1664E2DBC7A5EB-c3923001837-2", None, 3, 1_000_000, None, None, 1, 1, 1)
     assert json.loads(row._last_run) | {"reading": None} == PINNED
 
     # This run has read the cursor, and another one overtakes it.
@@ -140,7 +142,7 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
     assert "The column status is stored in ordered" in user.refusal("run")
     wider = COLUMNS.replace(" int", " bigint")
     user.replace("events", wider, [(2**32 + 9, 1, "f", 3)])
-    assert "overflow" in user.refusal("run").lower()
+    assert "would change the value" in user.refusal("run")
     assert user.rows("select * from {s}.ordered order by _row_key") == stored
 
     # Wider numbers that fit continue their sequences. The rows of load 2 are read again, and get no second verdict.

@@ -5,7 +5,6 @@ from collections import Counter
 
 import pytest
 from tests.support.final_runs import SECOND, VERDICTS, assert_equal, tables_after_runs
-from tests.support.manual import blocks, read
 from tests.support.plain_sequences import ARGUMENTS, COLUMNS, RULES, SHOWN, draw_events
 from tests.support.user_project import call, final_config
 
@@ -46,6 +45,7 @@ def catch_mutants(user, wanted):
         "released_count + accepted_count": "accepted_count",
         "or is_new or": "or stored is null or",
         "when last_number is null": "when true",
+        "'-c([0-9]+)'": "'-x([0-9]+)'",
         "when number > ending.number then": "when number > ending.number and arrival >= ending.arrival then",
         "arrived_us)\n            end as waits_until_us": "0)\n            end as waits_until_us",
     }.items():
@@ -55,14 +55,9 @@ def catch_mutants(user, wanted):
 
 
 def delete_old_rows(user, name):
-    (statement,) = (
-        one for one in blocks(read("docs/model/final-verdicts.md"), "sql") if "then delete" in one
-    )
-    for old, new in {"ordered_versions": f"{{s}}.{name}", "order_events": f"{{s}}.{name}_input", "order_id": "id", "received_at": "load"}.items():  # fmt: skip
-        statement = statement.replace(old, new)
     count = f"select count(release_position) from {{s}}.{name}"
     before = user.rows(count)
-    user.rows(statement)
+    user.dbt("run-operation", "resequencer.delete_old_rows", "--args", f"{{model: {name}, older_than: 90d}}")
     assert user.rows(count) < before
 
 

@@ -16,7 +16,11 @@ def save_files(user, step):
 
 
 def follow(user, script):
-    return [user.dbt(*shlex.split(line)[1:]) for line in script.splitlines()]
+    results = []
+    for line in script.splitlines():
+        results.append(user.dbt(*shlex.split(line)[1:]))
+        assert "Warning" not in str(user.row_warnings + user.log)
+    return results
 
 
 def shown(results):

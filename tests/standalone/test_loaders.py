@@ -39,7 +39,7 @@ def test_the_first_copy_wins_and_the_manual_s_test_fails_only_for_skipped_rows(u
     ) == [
         ("a", 1, 10, "released", None),
         ("a", 2, 20, "released", None),
-        ("a", 3, 90, "bypass", "duplicate"),
+        ("a", 3, 90, "bypass", "conflicting_duplicate"),
         ("a", 3, 900, "released", None),
         ("b", 1, 700, "released", None),
     ]

@@ -1,11 +1,12 @@
 """The manual's page on monitoring, over the example's scans with fixed times."""
 
 import csv
+import json
 import re
 
 import pytest
 from tests.support.manual import blocks, first_table, read
-from tests.support.user_project import PACKAGE, call
+from tests.support.user_project import FILE_FORMAT, PACKAGE, call
 
 PAGE = read("docs/model/monitoring.md")
 HALF_PAST_NOON = 1_769_862_600
@@ -37,9 +38,9 @@ def test_a_model_shows_what_it_did(user):
             str({"model": "ordered_scans"} | arguments),
         )
 
-    (trade_off,), (counts, late) = blocks(PAGE, "sql"), blocks(PAGE, "text")
+    (trade_off,), (counts, _, late) = blocks(PAGE, "sql"), blocks(PAGE, "text")
     user.models(
-        scans=f"select *, timestamp(at) as received_at from {user.schema}.landed",
+        scans=f"select parcel, scan, timestamp(at) as received_at from {user.schema}.landed",
         ordered_scans=blocks(read("README.md"), "sql")[0],
     )
     (user.root / "models/tests.yml").write_text(TESTS)
@@ -88,3 +89,41 @@ def test_a_model_shows_what_it_did(user):
     land(3)
     user.dbt("run", "--select", "ordered_scans")
     assert user.counts == ["ordered_scans: no new or pending rows."]
+
+
+def test_an_incremental_run_warns_of_failures_conflicts_and_restarts(user):
+    def run(*rows, **more):
+        table = user.replace("scans", "parcel string, scan string, at string, depot string, _file int", rows)
+        arguments = {"sequence": "parcel", "number": "scan", "arrived_at": "at", "store": FILE_FORMAT}
+        user.models(ordered_scans=call("resequence", table, **arguments, **more))
+        user.dbt("run")
+        return [line.removeprefix("Warning for ordered_scans: ") for line in user.row_warnings]
+
+    def explained(sequence, number):
+        arguments = {"model": "ordered_scans", "sequence": sequence, "number": number}
+        user.dbt("run-operation", "resequencer.explain_message", "--args", json.dumps(arguments))
+        return "".join(user.log)
+
+    def scans(minute, depot, count=10):
+        return [("A", str(n), f"2026-01-31 12:{minute}:{n:02}", depot, minute) for n in range(1, count + 1)]
+
+    run(
+        *scans(10, "Oslo"),
+        ("C", "1,200", "2026-01-31", None, 1),
+        ("C", "2", "31.01.2026", None, 1),
+        ("C", "1.000", "2026-01-31", None, 1),
+    )
+    assert user.row_warnings == blocks(PAGE, "text")[1].replace("2 rows", "3 rows").splitlines()
+    assert 'Its number is "1,200", but' in explained("C", "1,200")
+    assert 'Its arrival time is "31.01.2026", but' in explained("C", 2)
+
+    assert run(*scans(20, "Oslo", 9)) == []
+    conflict, restart = run(*scans(30, "Oslo", 9), ("A", "10.0", "2026-01-31 12:31", "Rome", 3))
+    assert conflict.startswith("1 row repeats a number with other contents, such as number 10 of A.")
+    assert restart.startswith("The newest 10 rows of A are all bypassed, most of them as duplicate.")
+    assert "same number, but other contents" in explained("A", 10)
+
+    # Only the id counts, also in the rows that are stored already.
+    assert run(*scans(40, "Rome", 2), message_id="parcel") == []
+    (conflict,) = run(*scans(50, "Rome", 2), message_id="depot")
+    assert conflict.startswith("2 rows repeat a number with another message_id, such as number 1 of A.")

@@ -8,7 +8,7 @@ from tests.support.plain_sequences import ARGUMENTS, COLUMNS, RULES, draw_events
 from tests.support.user_project import FILE_FORMAT, call, merged_by
 
 EVENTS = """
-select 'berlin' as shop, 7 as order_id, *, timestamp_seconds(minute * 60) as received_at, map('a', 1.5) as attributes
+select 'berlin' as shop, 7 as order_id, version, timestamp_seconds(minute * 60) as received_at, map('a', 1.5) as attributes
 from values (2, 0), (1, 1), (2, 2), (4, 3), (3, 20), (6, 21) as events (version, minute)
 """
 UNIT_TEST = """
@@ -44,10 +44,10 @@ def test_the_manual_s_models_and_tests_build(user):
     shown = (
         "select version, reason, unix_seconds(settled_at) / 60, release_position, lateness_ms, again_reason"
     )
-    assert user.rows(shown + " from {s}.twice order by minute") == [
+    assert user.rows(shown + " from {s}.twice order by received_at") == [
         (2, None, 1, 2, 0, None),
         (1, None, 1, 1, 60_000, None),
-        (2, "duplicate", 2, None, None, "duplicate"),
+        (2, "duplicate", 2, None, None, "conflicting_duplicate"),
         (4, None, 13, 3, 0, None),
         (3, "late", 20, None, 1_020_000, None),
         (6, None, 31, 4, 0, "waiting_for_predecessor"),
@@ -87,7 +87,7 @@ def test_a_wrong_argument_is_an_error_of_one_sentence(user):
         ("as_of", "yesterday", "as_of is 'yesterday', but"),
         ("max_lag", "2h", "as_of is '1970-01-01T00:00:20Z', but it must be 'newest' with max_lag."),
         ("sort_key", "second", "number is 'n', but it must be left out with sort_key"),
-        ("message_id", "place", "message_id is 'place', but it must be left out, because it needs sort_key."),
+        ("planned_times", True, "planned_times is True, but it must be left out, because it needs sort_key."),
         ("number", "least(n, 1), n", "number is 'least(n, 1), n', but it must be one column"),
         ("prefix", "a b", "prefix is 'a b', but"),
     ):

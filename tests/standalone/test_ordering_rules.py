@@ -4,21 +4,34 @@ from collections import Counter
 from itertools import groupby
 
 import pytest
-from tests.oracle.contract import Arrival, Ruleset, Run
+from tests.oracle.contract import Ruleset, Run
 from tests.oracle.simulator import simulate
 from tests.support.manual import blocks, read
 from tests.support.outside import SHARED, needs_outside_data
-from tests.support.plain_sequences import ARGUMENTS, CLOCK, COLUMNS, RULES, SHOWN, draw_events, tables_of
+from tests.support.plain_sequences import (
+    ARGUMENTS,
+    CLOCK,
+    COLUMNS,
+    RULES,
+    SHOWN,
+    arrival_of,
+    draw_events,
+    tables_of,
+)
 from tests.support.user_project import call
 
 
 def by_the_oracle(rule, events):
     bake_time = RULES[rule].get("bake_time")
-    ruleset = Ruleset(start=RULES[rule].get("start", 1), bake_time_us=bake_time and int(bake_time[:-1]))
+    ruleset = Ruleset(
+        start=RULES[rule].get("start", 1),
+        bake_time_us=bake_time and int(bake_time[:-1]),
+        compares_every_copy=True,
+    )
     tables = {macro: [] for macro in SHOWN}
     for name, group in groupby(events, lambda one: one.id):
         sent = list(group)
-        arrivals = tuple(Arrival(str(one.place), one.n, one.second, None, *one[4:]) for one in sent)
+        arrivals = tuple(map(arrival_of, sent))
         final = simulate(ruleset, [Run(CLOCK, arrivals)]).final
         for macro, rows in tables_of(name, sent, final, ruleset.start).items():
             tables[macro] += rows
@@ -51,6 +64,7 @@ def test_the_comparison_catches_mutants(user):
         "least(overtaken_us, arrived_us)": "arrived_us",
         "max(waits_until_us) over up_to": "waits_until_us",
         "was_held_at_ending or": "",
+        "last(if(is_first_copy, nvl(content": "last(if(true, nvl(content",
         "<= ending.arrival.us as has_timer": "> 0 as has_timer",
     }.items():
         assert old in query
@@ -78,7 +92,7 @@ def test_the_newest_arrival_is_the_clock(user):
 
 def test_lateness_predicts_the_late_rows_of_a_bake_time(user):
     events = draw_events("baked", 200)
-    (query,) = user.compiled(call("resequence", user.append("events", COLUMNS, events), **ARGUMENTS))
+    (query,) = user.compiled(call("resequence", user.append("events", COLUMNS, events), **ARGUMENTS, start=1))
     late = [row[:1] for row in by_the_oracle("baked", events)["resequence"] if row[2] == "late"]
     assert user.rows(f"select place from ({query}) where lateness_ms >= 3000 order by place") == late != []
 
@@ -91,7 +105,7 @@ def test_a_bad_value_fails_only_its_row(user, session_settings, ansi):
         ("a", "2.0", "2026-01-31 12:00", "no", None),
         ("a", " 0.3e1 ", "2026-01-31T13:00+01:00", None, None),
         ("b", str(2**63 - 1), noon, "true", "waiting_for_predecessor"),
-        ("b", str(2**63 - 1), "2026-02-01", None, "duplicate"),
+        ("b", str(2**63 - 1), "2026-02-01", None, "conflicting_duplicate"),
         ("b", str(-(2**63)), noon, None, "before_start"),
         ("a", "4", noon, "perhaps", "undecodable"),
         *((key, "1", noon, None, "missing_sequence_id") for key in (None, None, "")),
@@ -128,7 +142,7 @@ def test_gaps_need_no_time(user):
 
 def test_an_expected_end_and_a_total_show_missing_numbers(user):
     rows = "('early', 0, false), ('whole', 1, false), ('whole', 2, false), ('whole', 3, true), ('headless', 2, false), ('headless', 3, true), (null, 1, false)"
-    parts = {"sequence": "id", "number": "n"}
+    parts = {"sequence": "id", "number": "n", "start": 1}
     to_end, by_total, of_nothing, status = (
         user.rows(
             f"with parts (id, n, is_last) as (values {rows}), nothing as (select * from parts limit 0) {query} order by 1, 2"
@@ -137,7 +151,7 @@ def test_an_expected_end_and_a_total_show_missing_numbers(user):
             call("missing_numbers", "'parts'", **parts, end="2 + 2"),
             call("missing_numbers", "'parts'", **parts, total=3),
             call("missing_numbers", "'nothing'", number="n", end=5),
-            call("sequence_status", "'parts'", **parts, start="auto", total=3, is_last="is_last"),
+            call("sequence_status", "'parts'", **parts | {"start": "auto"}, total=3, is_last="is_last"),
         )
     )
     assert [row[:3] for row in to_end] == [

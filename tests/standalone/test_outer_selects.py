@@ -1,8 +1,9 @@
 """Selects around the macro in a model of final verdicts: right ones run, and wrong ones stop or warn."""
 
-from tests.support.user_project import call, final_config
+from tests.support.user_project import call, final_config, merged_by
 
 CALL = call("resequence", "ref('events')", sequence="id", number="n", arrived_at="at", loaded_at="load")
+STATE = call("latest_state", "ref('events')", key="id", order_by="n")
 ADDED = (
     "verdict, reason, settled_at, release_position, lateness_ms, _row_key, settled_run, _number, _arrived_us,"
     " _last_number, _total, _start, _run, _last_load, _last_run"
@@ -18,12 +19,17 @@ RIGHT = [
     f"select id, n, at, load, note, {ADDED}, upper(note) as loud from ({CALL})",
     f"select * except (note) from ({CALL}) where true",
     f"with o as ({CALL}) select *, 'from o where' as text from o -- where n > 1",
+    f"select o.* from range(3) as r right join ({CALL}) as o on o.n = r.id cross join range(1) join range(1) on true",
     "with kept as (select * from {{ ref('events') }} where n > 0) {{ ordered('kept') }}",
 ]
 WRONG = {
     f"select * from ({CALL}) as o where verdict = 'released'": "has a `where`",
     "select * from ({{ ordered(ref('events')) }}) where verdict = 'released'": "has a `where`",
     f"with o as ({CALL}), final as (select * from o limit 5) select * from final": "has a `limit`",
+    f"with o as ({CALL}) select o.* from o join range(3) as kept on o.n = kept.id": "has a `join`",
+    f"select o.* from range(3) as r left join ({CALL}) as o using (id)": "has a `left join`",
+    f"select * from ({CALL}) as o left anti join range(3) using (id)": "has a `left anti join`",
+    f"{merged_by('id')}select * from ({STATE}) where not is_deleted": "has a `where`",
     f"select id, n, verdict, reason, release_position, _row_key, settled_run from ({CALL})": "leaves out _number",
     f"select * except (load) from ({CALL})": "leaves out load",
     f"select * except (_run) from ({CALL})": "leaves out _run",
@@ -51,7 +57,7 @@ def test_the_next_run_notices_lost_and_repeated_rows(user):
         user,
         {
             "listed": RIGHT[3],
-            "filtered": f"select o.* from ({CALL}) as o inner join range(3) as kept on o.n = kept.id",
+            "filtered": f"{{{{ 'select * from' }}}} ({CALL}) where n < 3",
             "repeated": f"select o.* from ({CALL}) as o cross join range(2)",
         },
     )

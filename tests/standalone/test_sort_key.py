@@ -38,18 +38,25 @@ def draw_runs(seed):
     return runs
 
 
-def by_the_oracle(runs, bake_seconds, has_ids=True, is_strict=True):
-    """The verdicts after each run."""
+def by_the_oracle(runs, bake_seconds, has_ids=True, is_strict=True, has_time_keys=False):
+    """The verdicts after each run. A time key counts seconds."""
     clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in runs], time.time() * SECOND)
     changes = [None if now == before else now * SECOND for before, now in zip([bake_seconds[0], *bake_seconds], bake_seconds, strict=False)]  # fmt: skip
     ruleset, tables = (
-        Ruleset(key_type="long", bake_time_us=bake_seconds[0] * SECOND, strict_bake_time=is_strict),
+        Ruleset(
+            key_type="long",
+            bake_time_us=bake_seconds[0] * SECOND,
+            strict_bake_time=is_strict,
+            has_time_keys=has_time_keys,
+        ),
         defaultdict(list),
     )
     for id_ in {row[1] for rows in runs for row in rows}:
         landed = [[row for row in rows if row[1] == id_] for rows in runs]
         arrivals = [
-            tuple(Arrival((has_ids and row[4]) or str(row[0]), row[2], row[3] * SECOND) for row in rows)
+            tuple(
+                Arrival((has_ids and row[4]) or str(row[0]), row[2] * SECOND, row[3] * SECOND) for row in rows
+            )
             for rows in landed
         ]
         result = simulate(ruleset, [Run(*step) for step in zip(clocks, arrivals, changes, strict=True)])
@@ -66,18 +73,20 @@ def test_sorted_keys_agree_with_the_oracle_and_mutants_do_not(user):
     rows = sorted(row for rows in draw_runs("whole") for row in rows)
     table, arguments = user.append("events", COLUMNS, rows), ARGUMENTS | {"bake_time": "4s"}
     with_ids, without_ids = (by_the_oracle([rows], [4], has_ids)[0] for has_ids in (True, False))
+    of_times = by_the_oracle([rows], [4], has_time_keys=True)[0]
+    assert of_times != with_ids
     assert Counter(row[2] for row in with_ids).keys() >= {None, "late", "duplicate"}
     queries = user.compiled(
         call("resequence", table, **arguments, sort_key="key", message_id="message"),
-        call("resequence", "'own'", **arguments, sort_key="timestamp_millis(key)", message_id=["message", "upper(message)"]),
-        call("resequence", "'own'", **arguments, sort_key="string(date_from_unix_date(key))"),
+        call("resequence", "'own'", **arguments, sort_key="timestamp_seconds(key)", message_id=["message", "upper(message)"]),
+        call("resequence", "'own'", **arguments, sort_key="string(date_from_unix_date(key))", planned_times=True),
         call("resequence", "'own'", **arguments, sort_key="string(key)"),
     )  # fmt: skip
 
     def verdicts(query):
         return user.rows(f"with own as (table {{s}}.events) select {VERDICTS} from ({query})")
 
-    for query, wanted in zip(queries, [with_ids, with_ids, without_ids, without_ids], strict=True):
+    for query, wanted in zip(queries, [with_ids, of_times, without_ids, without_ids], strict=True):
         assert_equal(verdicts(query), wanted, query)
     for old, new in {
         "greatest(baking_since_us +": "greatest(least(overtaken_us, arrived_us) +",
@@ -91,11 +100,15 @@ def test_sorted_keys_agree_with_the_oracle_and_mutants_do_not(user):
 @pytest.mark.parametrize("is_strict", [False, pytest.param(True, marks=pytest.mark.long(part="standalone"))])
 def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user, is_strict):
     runs, settled = draw_runs("final"), set()
-    wanted = by_the_oracle(runs, BAKE_SECONDS, is_strict=is_strict)
+    wanted = by_the_oracle(runs, BAKE_SECONDS, is_strict=is_strict, has_time_keys=True)
     for run, bake_seconds in enumerate(BAKE_SECONDS):
         kept = [row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in runs[run] or row[-1] > 11]  # fmt: skip
         table = user.replace("readings", COLUMNS, kept)
-        arguments = ARGUMENTS | {"sort_key": "key", "message_id": "message", "bake_time": f"{bake_seconds}s"}
+        arguments = ARGUMENTS | {
+            "sort_key": "timestamp_seconds(key)",
+            "message_id": "message",
+            "bake_time": f"{bake_seconds}s",
+        }
         user.models(ordered=call("resequence", table, **arguments, loaded_at="load_id", store=FILE_FORMAT, strict_bake_time=is_strict))  # fmt: skip
         user.dbt("run")
         assert_equal(user.rows(f"select {VERDICTS} from {{s}}.ordered"), wanted[run], run)
@@ -116,20 +129,57 @@ def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user, is_strict)
         f"select late_count, late_rate, mean_wait_ms from ({trade_off}) order by bake_time_ms"
     ) == [
         trade_off_of(
-            by_the_oracle(runs, [seconds] * len(runs))[len(runs) - 1], effective_arrivals(runs, clocks)
+            by_the_oracle(runs, [seconds] * len(runs), has_time_keys=True)[len(runs) - 1],
+            effective_arrivals(runs, clocks),
         )
         for seconds in (1, 3, 8)
     ]
     status = f"select id, highest_released, released_count, pending_count from ({status}) order by id"
     before = user.rows(status)
     assert before == user.rows(
-        "select id, max(if(verdict = 'released', key, null)), count(release_position), count_if(verdict = 'pending')"
+        "select id, max(if(verdict = 'released', timestamp_seconds(key), null)), count(release_position), count_if(verdict = 'pending')"
         " from {s}.ordered group by id order by id"
     )
-    statement = blocks(PAGE, "sql")[1].replace("ordered_readings", "{s}.ordered").replace("sensor", "id")
-    user.rows(statement.replace("from readings", "from {s}.readings").replace("received_at", "load_id"))
+    user.dbt("run-operation", "resequencer.delete_old_rows", "--args", "{model: ordered, older_than: 90d}")
     assert len(user.rows("select * from {s}.ordered where verdict <> 'pending'")) < len(settled)
     assert user.rows(status) == before
+
+
+def test_an_incremental_sequence_never_mixes_times_and_numbers(user):
+    def run(*rows):
+        table = user.replace("readings", "id string, key string, second int", rows)
+        arguments = {
+            "sequence": "id",
+            "sort_key": "key",
+            "arrived_at": "timestamp_seconds(second)",
+            "bake_time": "1s",
+        }
+        user.models(ordered=call("resequence", table, **arguments, store=FILE_FORMAT))
+        user.dbt("run")
+
+    times = [("a", "1970-01-01 00:00:01", 1), ("a", "19700101000002", 2), ("a", "1970/01/01 00:00:03", 3)]
+    run(
+        *times,
+        ("b", "7", 1),
+        ("b", "8", 2),
+        ("b", "1970-01-01", 3),
+        ("future", "2062-01-01", 1),
+        ("clock", "1", 10),
+    )
+    run(("a", "11", 11), ("a", "12", 12), ("future", "1970-01-01 00:00:12", 12), ("clock", "2", 20))
+    assert user.rows("select id, key, reason from {s}.ordered where reason is not null and id <> 'clock' order by 1, 2") == [
+        ("a", "11", "invalid_key"), ("a", "12", "invalid_key"), ("a", "19700101000002", "invalid_key"),
+        ("b", "1970-01-01", "invalid_key"), ("future", "2062-01-01", "baking"),
+    ]  # fmt: skip
+    user.dbt(
+        "run-operation",
+        "resequencer.explain_message",
+        "--args",
+        "{model: ordered, sequence: future, sort_key: '2062-01-01'}",
+    )
+    assert "It is due at 2062-01-01 00:00:01 UTC" in user.log[-1]
+    (status,) = user.compiled(call("status_of_verdicts", "ref('ordered')", sequence="id"))
+    assert user.rows(f"select year(due_at + interval 1 day) from ({status}) where id = 'future'") == [(2062,)]
 
 
 def test_the_manual_s_readings_are_ordered_by_time(user):

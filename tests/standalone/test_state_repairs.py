@@ -24,7 +24,7 @@ def add_tests(user, **arguments_by_model):
 def test_an_incremental_model_skips_a_load_only_with_a_lookback(user):
     numbered, timed = "id int, n int, gone boolean, load int", "id int, n int, load timestamp"
     now = datetime.now()
-    changes = user.append("changes", numbered, [(1, 1, False, 0), (2, 1, True, 500), (3, None, True, 500)])
+    changes = user.append("changes", numbered, [(1, 1, False, 0), (2, 1, True, 500), (3, None, False, 500)])
     ahead = user.append(
         "ahead", timed, [(1, 1, now - timedelta(minutes=5)), (2, 1, now + timedelta(hours=2))]
     )
@@ -42,8 +42,6 @@ def test_an_incremental_model_skips_a_load_only_with_a_lookback(user):
         future=STATE | {"input": f"{user.schema}.ahead"},
     )
     user.dbt("run")
-    (said,) = user.log
-    assert "limited: A delete has no value in n" in said
 
     # In load 0, a new row takes the place of a deleted one.
     user.replace("changes", numbered, [(2, 1, False, 500), (1, 2, False, 0), (4, 1, False, 7)])
@@ -95,11 +93,11 @@ def test_data_is_taken_back_from_an_incremental_model(user):
         return
 
     land((1, 2000, "bad", None, 2))
-    erase, restore = (one for one in blocks(read("docs/model/state-tables.md"), "sql") if "customers " in one)
+    (restore,) = (one for one in blocks(read("docs/model/state-tables.md"), "sql") if "customers " in one)
     user.rows("delete from {s}.changes where load = 2 or id = 1")
     user.rows(restore.replace("customers", "{s}.customers").replace("3", "0"))
-    for statement in erase.split(";"):
-        user.rows(statement.replace("from ", "from {s}."))
+    for table in ("changes", "customers"):
+        user.rows(f"delete from {{s}}.{table} where id = 7")
     user.rows("update {s}.customers set email = 'hidden'")
     land((1, 15, "late", None, 2), (7, 5, "new", None, 2))
     assert user.rows("select id, n, email, note, valid_from from {s}.customers order by id, n") == [

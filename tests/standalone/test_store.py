@@ -109,7 +109,7 @@ def test_the_readme_s_incremental_call_orders_real_uplinks_in_five_loads_that_ex
         ]
     loads = [rows[len(rows) * load // 5 : len(rows) * (load + 1) // 5] for load in range(5)]
     user.models(
-        scans=f"select place, parcel, scan, timestamp_millis(ms) as received_at from {user.schema}.landed",
+        scans=f"select place as _place, parcel, scan, timestamp_millis(ms) as received_at from {user.schema}.landed",
         ordered=blocks(read("README.md"), "sql")[0].replace("'delta'", repr(FILE_FORMAT)),
     )
     runs = [[(*row[:3], Fraction(row[3], 1000), False, None) for row in load] for load in loads]
@@ -118,4 +118,4 @@ def test_the_readme_s_incremental_call_orders_real_uplinks_in_five_loads_that_ex
         user.replace("landed", "place int, parcel string, scan long, ms long", load)
         user.dbt("run")
         assert user.log == []
-        assert_equal(user.rows(f"select {VERDICTS} from {{s}}.ordered"), wanted["resequence"], load[0])
+        assert_equal(user.rows(f"select _{VERDICTS} from {{s}}.ordered"), wanted["resequence"], load[0])

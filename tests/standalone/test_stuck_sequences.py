@@ -5,7 +5,13 @@ import random
 from tests.support.user_project import call, final_config
 
 COLUMNS = "id string, n int, second int, load int"
-ARGUMENTS = {"sequence": "id", "number": "n", "arrived_at": "timestamp_seconds(second)", "as_of": "newest"}
+ARGUMENTS = {
+    "sequence": "id",
+    "number": "n",
+    "start": 1,
+    "arrived_at": "timestamp_seconds(second)",
+    "as_of": "newest",
+}
 TESTS = """
 models:
   - {name: status, data_tests: [resequencer.no_stuck_sequence]}

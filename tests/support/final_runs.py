@@ -3,9 +3,9 @@
 from collections import Counter, defaultdict
 
 import pytest
-from tests.oracle.contract import Arrival, Ruleset, Run
+from tests.oracle.contract import Ruleset, Run
 from tests.oracle.simulator import simulate
-from tests.support.plain_sequences import tables_of
+from tests.support.plain_sequences import arrival_of, tables_of
 
 SECOND = 10**6
 VERDICTS = "place, verdict, reason, unix_micros(settled_at), release_position"
@@ -22,14 +22,12 @@ def tables_after_runs(rule, runs, clocks_us, bake_times=None):
         start=rule.get("start", 1),
         bake_time_us=bakes[0],
         strict_bake_time=rule.get("strict_bake_time", False),
+        compares_every_copy=True,
     )
     tables = [defaultdict(list) for _ in runs]
     for id_ in {row[1] for rows in runs for row in rows}:
         landed = [[row for row in rows if row[1] == id_] for rows in runs]
-        arrivals = [
-            tuple(Arrival(str(row[0]), row[2], row[3] * SECOND, None, *row[4:6]) for row in rows)
-            for rows in landed
-        ]
+        arrivals = [tuple(arrival_of(row, SECOND) for row in rows) for rows in landed]
         steps = [Run(*step) for step in zip(clocks_us, arrivals, changes, strict=True)]
         for run, snapshot in enumerate(simulate(ruleset, steps).snapshots):
             if rows := [row for rows in landed[: run + 1] for row in rows]:

@@ -4,13 +4,15 @@ import random
 from collections import Counter
 from typing import NamedTuple
 
+from tests.oracle.contract import Arrival
+
 RULES = {
-    "forever": {},
-    "baked": {"bake_time": "3s"},
+    "forever": {"start": 1},
+    "baked": {"bake_time": "3s", "start": 1},
     "flag": {"bake_time": "4s", "start": 0, "is_last": "is_last"},
     "total": {"start": 2, "total": "total"},
-    "both": {"bake_time": "2s", "is_last": "is_last", "total": "total"},
-    "zero": {"bake_time": "0s", "is_last": "is_last", "total": "total"},
+    "both": {"bake_time": "2s", "start": 1, "is_last": "is_last", "total": "total"},
+    "zero": {"bake_time": "0s", "start": 1, "is_last": "is_last", "total": "total"},
     "auto": {"bake_time": "9s", "start": "auto", "is_last": "is_last", "total": "total"},
 }
 COLUMNS = "place int, id string, n bigint, second int, is_last boolean, total int"
@@ -53,6 +55,11 @@ def draw_events(rule, count):
             second = begin + n // 2 + draw.randrange(spread)
             events.append(Event(len(events), f"s{sequence}", n, second, is_last, total))
     return events
+
+
+def arrival_of(row, unit_us=1):
+    """The oracle's arrival. Two copies can differ only in their flag and their total."""
+    return Arrival(str(row[0]), row[2], row[3] * unit_us, str(row[4:6]), *row[4:6])
 
 
 def tables_of(name, events, snapshot, start):

@@ -16,6 +16,7 @@ from tests.support.reporting import count_runs
 PACKAGE = Path(__file__).resolve().parents[2] / "standalone"
 FILE_FORMAT = os.environ.get("RESEQUENCER_TEST_FORMAT", "delta")
 COUNTS = re.compile(r"\w+(, run \d+: |: no new or pending rows|: [\d,]+ pending rows? wait)")
+OF_ROWS = re.compile(r"Warning for \w+: ([\d,]+ rows? (has|have|repeat)|The newest)")
 
 
 def call(macro, relation, **arguments):
@@ -106,7 +107,7 @@ class UserProject:
         folders = ["--project-dir", str(self.root), "--profiles-dir", str(self.root)]
         quiet = ["--log-level", "none", "--log-level-file", "none"]
         quiet += ["--no-write-json"] * ("--write-json" not in arguments)
-        self.log, self.counts, self._operation_error = [], [], ""
+        self.log, self.counts, self.row_warnings, self._operation_error = [], [], [], ""
         # dbt unregisters the bundled adapter, which later tests look up.
         with patch.dict(FACTORY.adapters):
             return dbtRunner(callbacks=[self._note]).invoke([*quiet, *arguments, *folders])
@@ -114,6 +115,8 @@ class UserProject:
     def _note(self, event):
         if event.info.name == "JinjaLogInfo" and COUNTS.match(event.info.msg):
             self.counts.append(event.info.msg)
+        elif event.info.name == "JinjaLogWarning" and OF_ROWS.match(event.info.msg):
+            self.row_warnings.append(event.info.msg)
         elif event.info.name in ("JinjaLogWarning", "JinjaLogInfo", "PrintEvent"):
             self.log.append(event.info.msg)
         elif event.info.name == "RunningOperationCaughtError":

@@ -20,12 +20,13 @@
     {%- set arrival_order = [
         resequencer.order_within_arrival(row_key, given, types),
         resequencer.number_of(rule, rule.number),
-        names.reason ~ " <=> 'duplicate'",
+        resequencer.is_copy(names.reason),
         "bigint(substring_index(" ~ row_key ~ ", '-', -1))",
     ] -%}
     {%- set arrived_at = 'timestamp_micros(' ~ names.arrived_us ~ ')' -%}
     {%- set replayed = dict(
-        rule,
+        resequencer.with_stored_content(rule, row_key),
+        assumes_start=false,
         arrived_at=arrived_at,
         types=dict(rule.types, **{arrived_at: 'timestamp'}),
         tie='input_row.row_key',

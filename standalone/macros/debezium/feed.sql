@@ -1,5 +1,5 @@
 {% macro debezium_feed(described, arguments) -%}
-    {#- The feed of Debezium's events. plain_feed describes the entries. Only this folder reads the further entry `events`. -#}
+    {#- The feed of Debezium's events. plain_feed describes the entries. Only this folder reads its first three. -#}
     {%- for name in ['key', 'truncated_when', 'order_by'] if name != 'order_by' or described.order_by -%}
         {%- do resequencer.check_argument(not arguments[name], name, arguments[name], 'left out, because debezium() supplies it') -%}
     {%- endfor -%}
@@ -18,6 +18,7 @@
 
     {%- do return({
         'events': events,
+        'has_own_deletes': arguments.deleted_when is not none,
         'needs_all_events': arguments.is_history or arguments.ignore_nulls or arguments.unchanged_when,
 
         'relation': events.debezium_events,
@@ -36,6 +37,7 @@
         'sort_key': resequencer.stored_event_order('_dbz_position', '_dbz_operation_rank', '_dbz_row', '_dbz_detail'),
         'origin': resequencer.stored_origin('_dbz_emitted_us', '_dbz_log', 'array(_dbz_table)'),
         'loaded_at': arguments.loaded_at and '_dbz_load_value',
+        'first_order': none,
         'checksum': '_dbz_event_hash',
         'diagnostics': resequencer.debezium_diagnostics(events),
         'scope': '_dbz_table',
@@ -43,6 +45,7 @@
         'sort_key_of_0_5': resequencer.debezium_sort_key_of_0_5(),
 
         'order_values': resequencer.fields_of_parts(events.order_by, 'sort_key.position'),
+        'final_order_values': resequencer.fields_of_parts(events.order_by, 'sort_key.log'),
         'commit_order': resequencer.commit_order_of_event,
         'origin_of_copies': resequencer.origin_of_event_copies(),
         'in_final_order': resequencer.with_placed_snapshots,

@@ -1,24 +1,19 @@
 {% macro check_final_model(rule, names, input_names) -%}
     {#- A run reads the model's rows back, and its cursor passes the input. So a row that the model fails to store is lost. -#}
     {%- if not resequencer.is_incremental_model() -%}
-        {%- if resequencer.is_building() -%}
-            {%- do resequencer.warn_of_input(
-                "Verdicts are final only in an incremental model."
-                " Fix: give store='delta' and no other materialization, or leave out loaded_at."
-            ) -%}
-        {%- endif -%}
+        {%- do resequencer.refuse_whole_rebuilds('verdict') -%}
         {%- do return(none) -%}
     {%- endif -%}
 
-    {#- These arguments are also computed on the stored rows, where they would describe the model's own files. -#}
-    {%- set of_stored_rows = rule.sequence + rule.tiebreak + rule.message_id + [rule.number, rule.is_last, rule.total, rule.loaded_at] -%}
-    {%- for sql in of_stored_rows if modules.re.search('(?i)\\b(_metadata[.]|input_file_\\w+ *[(])', sql | string) -%}
+    {#- Over the stored rows, these would describe the model's own files. -#}
+    {%- for sql in resequencer.arguments_over_stored_rows(rule) if modules.re.search('(?i)\\b(_metadata[.]|input_file_\\w+ *[(])', sql) -%}
         {%- do exceptions.raise_compiler_error(
-            'With final verdicts, an argument cannot be ' ~ sql ~ '. Fix: select that as a column in the input, and give its name.'
+            'With final verdicts, an argument cannot be ' ~ sql ~ '.'
+            ~ ' Fix: let the loader store that value as a column, and give its name. In a view, it changes when the files are compacted.'
         ) -%}
     {%- endfor -%}
 
-    {%- do resequencer.check_outer_selects(rule, names, input_names) -%}
+    {%- do resequencer.check_kept_columns(rule, names, input_names) -%}
 
     {#- On Iceberg, the predicate would hide a concurrent run that has added only settled rows. dbt-spark ignores target_alias. -#}
     {%- set alias = (target.type not in ['spark', 'sparksession'] and config.get('target_alias')) or 'DBT_INTERNAL_DEST' -%}
@@ -35,6 +30,11 @@
     {%- if resequencer.is_partial_run() and resequencer.is_building() -%}
         {%- do log(model.name ~ ' gets no rows from a sample, because verdicts on a part of the input would be wrong.', info=true) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro arguments_over_stored_rows(rule) -%}
+    {%- set lists = rule.sequence + rule.tiebreak + rule.message_id + rule.content_id -%}
+    {%- do return((lists + [rule.number, rule.is_last, rule.total, rule.loaded_at]) | select | list) -%}
 {%- endmacro %}
 
 {% macro check_stored_rows(stored) -%}

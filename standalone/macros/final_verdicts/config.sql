@@ -1,10 +1,12 @@
-{% macro configure_final_model(store, rule, arguments) -%}
+{% macro configure_final_model(relation, store, rule, arguments) -%}
     {#- dbt adds a meta entry and a hook to those of the user. So every model of final verdicts gets both, also without `store`. -#}
     {%- do resequencer.configure_store(store, '_row_key', resequencer._layout_of_verdicts(store, rule) if not execute else {}) -%}
     {%- if resequencer.is_parsing_model() -%}
         {#- The operations read the arguments, and state:modified compares them. A time that is given for one run is no edit. -#}
         {%- set noted = dict(arguments, as_of='newest' if rule.clock.follows_data else none) -%}
-        {%- do config(meta={'resequencer_arguments': noted}, post_hook='{{ resequencer.print_run_counts() }}') -%}
+        {%- set input = {'name': relation if relation is string else none, 'loaded_at': rule.loaded_at} -%}
+        {%- do config(meta={'resequencer_arguments': noted, 'resequencer_input': input}) -%}
+        {%- do config(post_hook='{{ resequencer.print_run_counts() }}') -%}
     {%- endif -%}
 {%- endmacro %}
 
@@ -21,7 +23,7 @@
         {%- do filtered.append(sql) -%}
     {%- endfor -%}
 
-    {%- set layout, options = {'partition_by': names.verdict}, {} -%}
+    {%- set layout, options = {} if 'liquid_clustered_by' in written else {'partition_by': names.verdict}, {} -%}
     {%- if store == 'iceberg' -%}
         {#- Iceberg's statistics cost little, but cover only the first 100 columns. -#}
         {%- for name in filtered[:3] -%}{%- do options.update({'write.metadata.metrics.column.' ~ name: 'full'}) -%}{%- endfor -%}

@@ -29,7 +29,7 @@
 
         select
             {{ resequencer.verdict_columns(rule.prefix, 'released_count + accepted_count' if previous_run.exists else 'accepted_count') }},
-            {{ resequencer._key_of_open_row(previous_run) }} as {{ names.row_key }},
+            {{ resequencer._key_of_open_row(rule, previous_run) }} as {{ names.row_key }},
             if(verdict = 'pending', null, {{ run }}L) as {{ names.settled_run }},
             -- Later runs, status_of_verdicts and gaps_of_verdicts read these columns.
             number as {{ names.number }},
@@ -71,15 +71,13 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _key_of_open_row(previous_run) -%}
-    {#- SQL over `_judged`. A key is the run in which the row landed, a hash of its sequence, and a counter. A pending row keeps it. -#}
-    {%- set new_key -%}
-        concat_ws('-', '{{ previous_run.run + 1 }}', hex(xxhash64(sequence_hash, to_json(sequence_key))), string(row_count))
-    {%- endset -%}
+{% macro _key_of_open_row(rule, previous_run) -%}
+    {#- SQL over `_judged`. A pending row keeps its key. -#}
+    {%- set new_key = resequencer.new_row_key(previous_run.run + 1, rule.content and not rule.content_id) -%}
     {%- if not previous_run.exists -%}{%- do return(new_key) -%}{%- endif -%}
             case
                 when stored is null then {{ new_key }}
-                when stored.is_held and reason = 'duplicate'
+                when stored.is_held and endswith(reason, 'duplicate')
                     then raise_error({{ resequencer.sql_text(resequencer.stored_twice_error()) }} || stored.pending_key)
                 else stored.pending_key
             end

@@ -8,7 +8,7 @@
         -- A number is open if it has a pending row, or if one of its loads has more rows in the input than in the model.
         select sequence_key, min({{ valid_number }}) as valid_number
         from (select * from _valid_rows distribute by sequence_key)
-        group by sequence_key, number, load{{ ', message_id' if rule.message_id }}
+        group by sequence_key, number, {{ resequencer.same_load(previous_run.cursor) }}{{ ', message_id' if rule.message_id }}
         having count(stored.pending_key) > 0 or sum(if(stored is null, 1, -1)) > 0
 
     ),
@@ -40,6 +40,13 @@
             {%- if rule.message_id %}
             {{ resequencer.message_id_of(rule) }} as message_id,
             {%- endif %}
+            {%- if rule.mixes_keys %}
+            {{ names.sort_key }} as given_number,
+            {%- elif rule.content_id %}
+            {{ rule.content }} as content,
+            {%- elif rule.content %}
+            {{ names.row_key }} as row_key,
+            {%- endif %}
             {%- if rule.has_last %}
             {{ names.last_number }} as last_number,
             {%- endif %}
@@ -61,8 +68,15 @@
             {%- if rule.message_id %}
             if(is_first_copy and number >= lowest_open_number, message_id, null) as message_id,
             {%- endif %}
+            {%- if rule.content %}
+            max(if(is_first_copy and number >= lowest_open_number,
+                {{ 'content' if rule.content_id else resequencer.content_in_key('row_key') }}, null)) as content,
+            {%- endif %}
             min(arrived_us) as arrived_us,
             struct(
+                {%- if rule.mixes_keys %}
+                {{ resequencer.is_time_key('max_by(given_number, position)') }} as has_released_times,
+                {%- endif %}
                 {%- if rule.has_last %}
                 max(last_number) as last_number,
                 max(if(last_number is null, null, arrived_us)) as announced_us,

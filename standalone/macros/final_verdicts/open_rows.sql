@@ -5,8 +5,8 @@
     {%- do of_row.append('load') if resequencer.keeps_load(previous_run) -%}
     {%- do of_row.append('given_number') if rule.is_sorted -%}
     {%- set of_history = [] -%}
-    {%- for name in of_row -%}{%- do of_history.append(name if name == 'message_id' else 'null') -%}{%- endfor -%}
-    {%- set clock = previous_run.clock_us -%}
+    {%- for name in of_row -%}{%- do of_history.append(name if name in ['message_id', 'content'] else 'null') -%}{%- endfor -%}
+    {%- set clock, load = previous_run.clock_us, resequencer.same_load(previous_run.cursor) -%}
     _read_and_settled as (
 
         -- The rows that this run has read, and the history of their sequences.
@@ -29,7 +29,8 @@
         -- Each stored row accounts for one input row with its load, its number and all its values.
         select *, sum(if(stored is null, 1, -1)) over equal > 0 as is_unmatched
         from _read_and_settled
-        window equal as ({{ in_sequence }}, number, load, {{ rule.tie }} order by stored is null rows unbounded preceding)
+        window equal as ({{ in_sequence }}, number, {{ load }}, {{ rule.tie }}
+            order by stored is null rows unbounded preceding)
 
     ),
 
@@ -38,16 +39,16 @@
         -- An edited input changes the values, so only the count decides how many rows are new. The unmatched ones are preferred.
         {%- set by_count, cursor = 'sum(if(stored is null, 1, -1)) over same_load > 0', previous_run.cursor %}
         {%- if cursor.is_split %}
-        -- The loader has replaced the rows at the cursor, so there the values decide.
-        select
-            *,
-            if({{ resequencer.load_number('load', cursor.input_type) }} = {{ cursor.load }} and {{ cursor.is_split }},
-                is_unmatched, {{ by_count }}) as is_new
+        select *, case
+            when {{ by_count }} then true
+            {{ resequencer.stop_at_split_load(cursor) }}
+            else false
+        end as is_new
         {%- else %}
         select *, {{ by_count }} as is_new
         {%- endif %}
         from _matched
-        window same_load as ({{ in_sequence }}, history is null, number, load{{ ', message_id' if rule.message_id }}
+        window same_load as ({{ in_sequence }}, history is null, number, {{ load }}{{ ', message_id' if rule.message_id }}
             order by stored is null, is_unmatched, arrived_us, {{ 'tiebreak, ' if rule.tiebreak }}{{ rule.tie }} rows unbounded preceding)
 
     ),
@@ -68,6 +69,9 @@
             {%- if rule.has_last %}
             max(history.last_number) over whole as last_number,
             max(history.announced_us) over whole as announced_us,
+            {%- endif %}
+            {%- if rule.mixes_keys %}
+            max(history.has_released_times) over whole as has_released_times,
             {%- endif %}
             max(history.highest_released) over whole as highest_released,
             coalesce(max(history.released_count) over whole, 0) as released_count

@@ -14,6 +14,7 @@
     {%- do resequencer.check_first_build() -%}
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
+    {%- do resequencer._check_stored_arguments(relation, rule, types) if names.last_run in types -%}
     {%- set fixed_clock = not rule.clock.is_current_time and (rule.clock.constant or rule.clock.given) -%}
     {%- set is_fixed_clock = fixed_clock and resequencer.can_be_queried(this, [fixed_clock]) -%}
     {%- set load = resequencer.load_number(rule.loaded_at, types.get(rule.loaded_at)) -%}
@@ -24,8 +25,13 @@
     {%- if stored.run -%}{%- do resequencer._check_continuation(stored, hashes, rule) -%}{%- endif -%}
 
     {%- set schema = resequencer.input_schema(relation, rule, names, types) -%}
-    {%- set rule = resequencer.with_input_types(rule, relation, schema.types) -%}
     {%- do resequencer.check_final_model(rule, names, schema.names) -%}
+    {%- set rule = resequencer.with_content(rule, schema.types, types) -%}
+    {%- if schema.loaded_at -%}
+        {%- set arrived_at = schema.loaded_at if rule.arrived_at == rule.loaded_at else rule.arrived_at -%}
+        {%- set rule = dict(rule, loaded_at=schema.loaded_at, arrived_at=arrived_at) -%}
+    {%- endif -%}
+    {%- set rule = resequencer.with_input_types(rule, relation, schema.types) -%}
     {%- do resequencer.check_stored_rows(stored) -%}
     {%- do resequencer.check_new_columns(schema.types, types) if exists -%}
     {#- A failure is final, so a wrong argument stops the first run. The query makes this check for a CTE, and after a pre-hook. -#}
@@ -86,6 +92,19 @@
     {%- do return(dict(stored, run=run | int, table_rows=table_rows | int, **found)) -%}
 {%- endmacro %}
 
+{% macro _check_stored_arguments(relation, rule, types) -%}
+    {#- These arguments may change, and the query computes them over the stored rows, too. -#}
+    {%- set plain = ([rule.loaded_at] + rule.tiebreak + rule.content_id) | map('trim', '`') -%}
+    {%- for name in plain if resequencer.is_building() and not resequencer.stored_type(name, types) -%}
+        {%- if modules.re.fullmatch('\\w+', name) and resequencer.stored_type(name, resequencer.known_columns(relation)) -%}
+            {%- do exceptions.raise_compiler_error(
+                'An argument names the column ' ~ name ~ ', which ' ~ model.name ~ ' has not stored yet.'
+                ~ ' Fix: run it once with the earlier arguments, or with --full-refresh.'
+            ) -%}
+        {%- endif -%}
+    {%- endfor -%}
+{%- endmacro %}
+
 {% macro _check_continuation(stored, hashes, rule) -%}
     {#- The definition is unknown if a user has deleted the rows that had it. -#}
     {%- for name in hashes.definition if stored.definition and hashes.definition[name] != stored.definition.get(name) -%}
@@ -97,10 +116,12 @@
 
     {#- A row that is read again is recognized by its load, so the stored rows need one under the new argument, too. -#}
     {%- if hashes.loaded_at_hash != stored.loaded_at_hash and resequencer.is_building() -%}
-        {%- if run_query('select 1 from ' ~ this ~ ' where (' ~ rule.loaded_at ~ ') is null limit 1').rows -%}
+        {%- set argument = 'arrived_at' if rule.loaded_at == rule.arrived_at else 'loaded_at' -%}
+        {%- set had_time = ' and ' ~ rule.prefix ~ '_arrived_us is not null' if argument == 'arrived_at' else '' -%}
+        {%- if run_query('select 1 from ' ~ this ~ ' where (' ~ rule.loaded_at ~ ') is null' ~ had_time ~ ' limit 1').rows -%}
             {%- do exceptions.raise_compiler_error(
-                'The argument loaded_at of ' ~ model.name ~ ' has changed, and is null in stored rows. They would get a second verdict.'
-                ~ ' Fix: restore it, or update those rows with the values that the input has.'
+                'The argument ' ~ argument ~ ' of ' ~ model.name ~ ' has changed, and is null in stored rows.'
+                ~ ' They would get a second verdict. Fix: restore it, or update those rows with the values that the input has.'
             ) -%}
         {%- endif -%}
     {%- endif -%}

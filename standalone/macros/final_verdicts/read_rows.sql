@@ -48,7 +48,7 @@
 
         -- The model's pending rows{{ ', and its rows of those loads' if cursor.rereads }}. A held row waits for a lower number.
         select
-            {{ resequencer.given_values(dict(given, arrived_at='null')) }}
+            {{ resequencer.given_values(resequencer.with_stored_content(dict(given, arrived_at='null'), names.row_key)) }}
             {%- if keeps_load %}
             {{ rule.loaded_at }} as load,
             {%- endif %}
@@ -98,6 +98,12 @@
 {% macro keeps_load(previous_run) -%}
     {#- The query needs each row's load to recognize a stored row, or to move the cursor. -#}
     {%- do return((previous_run.exists and previous_run.cursor.rereads) or not previous_run.cursor.is_fixed) -%}
+{%- endmacro %}
+
+{% macro same_load(cursor) -%}
+    {#- SQL over `load` that is equal for the rows of one load. Text may spell a time in several ways. -#}
+    {%- if not resequencer.is_text_load(cursor.input_type) -%}{%- do return('load') -%}{%- endif -%}
+    coalesce(string({{ resequencer.load_number('load', 'string') }}), load)
 {%- endmacro %}
 
 {% macro _stops(rule, previous_run) -%}

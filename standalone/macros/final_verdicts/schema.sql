@@ -6,6 +6,7 @@
           has_stored_types       whether the model stores them with those types
           sequence_key           SQL over the input for the sequence, in the stored types
           input_row, stored_row  SQL for a struct of those columns, over the input and over the model
+          loaded_at              SQL for the load over both, if its column has changed its type
           checks                 the checks of schema_changes.sql that only the query can make
           listed_names           the names that a CTE is taken to have, or the input before a pre-hook,
                                  if a further column must not be left out
@@ -52,9 +53,15 @@
         {%- do stored_row.update({name: value}) -%}
     {%- endfor -%}
 
-    {#- A cast cannot reach into an expression of the sequence. A hook that creates a table may change the types that were looked up. -#}
+    {#-
+        A cast cannot reach into an expression of the sequence or of the load, or into the load of a CTE.
+        A hook that creates a table may change the types that were looked up.
+    -#}
     {%- set plain_key = resequencer._plain_columns(rule.sequence, columns) -%}
-    {%- set convertible = resequencer.columns_not_named_in(columns, [] if plain_key else rule.sequence) -%}
+    {%- set plain_load = resequencer._plain_columns([rule.loaded_at], columns) if input_types else {} -%}
+    {%- set convertible = resequencer.columns_not_named_in(
+        columns, ([] if plain_key else rule.sequence) + ([] if plain_load else [rule.loaded_at])
+    ) -%}
     {%- set checks = resequencer.check_known_types(
         resequencer.column_checks(columns, stored_types, 'by_name' if input_types else 'by_position', convertible),
         {} if resequencer.creating_hooks() else known_types
@@ -65,11 +72,34 @@
         'types': input_types,
         'has_stored_types': not retyped,
         'sequence_key': rule.sequence_key if cast_key == plain_key else resequencer.struct_of(cast_key),
+        'loaded_at': resequencer._load_in_stored_type(plain_load, input_types, stored_types),
         'input_row': resequencer.struct_of(resequencer.in_stored_types(columns, checks)),
         'stored_row': resequencer.struct_of(stored_row),
         'checks': checks,
         'listed_names': columns | list if resequencer.has_pre_hook() or not input_types else [],
     }) -%}
+{%- endmacro %}
+
+{% macro _load_in_stored_type(plain_load, input_types, stored_types) -%}
+    {%- for name, sql in plain_load.items() -%}
+        {%- set type, stored = input_types[name], resequencer.stored_type(name, stored_types) -%}
+        {%- if stored and type != stored and not (resequencer.always_fits_bigint(type) and resequencer.always_fits_bigint(stored)) -%}
+            {%- do resequencer._check_zone_of_load(name, type, stored) if 'timestamp' in [type, stored] -%}
+            {%- do return('try_cast(' ~ sql ~ ' as ' ~ stored ~ ')') -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- do return(none) -%}
+{%- endmacro %}
+
+{% macro _check_zone_of_load(name, type, stored) -%}
+    {#- A cast uses the session's time zone, but a load without a zone is UTC. -#}
+    {%- set query = "select max(unix_seconds(timestamp(day)) % 86400) = 0 from values '2026-01-01', '2026-07-01' as days (day)" -%}
+    {%- if resequencer.is_building() and not run_query(query).rows[0][0] -%}
+        {%- do exceptions.raise_compiler_error(
+            'The load ' ~ name ~ ' has changed its type to ' ~ type ~ ', but ' ~ model.name ~ ' stores ' ~ stored
+            ~ ". The session's time zone would shift it. Fix: convert it back in the input, or set spark.sql.session.timeZone to UTC."
+        ) -%}
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro _plain_columns(expressions, columns) -%}

@@ -1,12 +1,14 @@
 {#-
     An input row is taken for a stored one if both have the same sequence, number, id and load. So an edit of its values makes no new row.
     If the arrival is the load, a loader can split the rows of one time, and replace the first part by the second.
-    Then only their values tell them apart. The sign of that is an input that begins at the cursor, although its earlier part did not.
+    The sign of that is an input that begins at the cursor, although its earlier part did not.
+    A sort key without an id may repeat, so a row with other values may then be an edited one or a new one. The run stops at such a row.
 -#}
 
 {% macro is_split_load(relation, rule, cursor, can_ask) -%}
-    {#- SQL for whether the cursor's load has been split in that way, or none if it surely has not. -#}
-    {%- set is_possible = rule.loaded_at == rule.arrived_at and resequencer.can_be_queried(this, [rule.loaded_at]) -%}
+    {#- SQL for whether the cursor's load may have been split in that way, or none if it surely has not. -#}
+    {%- set is_possible = rule.is_sorted and not rule.message_id and rule.loaded_at == rule.arrived_at
+        and resequencer.can_be_queried(this, [rule.loaded_at]) -%}
     {%- if not is_possible -%}{%- do return(none) -%}{%- endif -%}
     {%- set value = resequencer.comparable_load(rule.loaded_at, cursor.type) -%}
     {%- set literal = resequencer.load_literal(cursor.load, cursor.type) -%}
@@ -21,4 +23,12 @@
         limit 1
     {%- endset -%}
     {%- do return(('true' if can_ask else begins_here) if run_query(query).rows else none) -%}
+{%- endmacro %}
+
+{% macro stop_at_split_load(cursor) -%}
+    {#- A branch of a `case` over `_matched`, for a row that is not new by its count. -#}
+    when is_unmatched and {{ resequencer.load_number('load', cursor.input_type) }} = {{ cursor.load }} and {{ cursor.is_split }}
+                then raise_error('A row of ' || string(sequence_key) || ' has the sort key and the arrival time of a stored row,'
+                    || ' but other values. It may be a new row or an edited one. Fix: give message_id,'
+                    || ' and run once with --full-refresh and the variable resequencer__expired_rows: keep.')
 {%- endmacro %}

@@ -30,6 +30,19 @@
     {%- do return(names) -%}
 {%- endmacro %}
 
+{% macro new_row_key(run, has_content) -%}
+    {#-
+        SQL over `_judged`. A key has the run in which the row landed, a hash of its sequence, its content, and a counter.
+        A further column for the content would break the contracts and the select lists of users' models.
+    -#}
+    concat_ws('-', '{{ run }}', hex(xxhash64(sequence_hash, to_json(sequence_key))),
+                {{ "'c' || content, " if has_content }}string(row_count))
+{%- endmacro %}
+
+{% macro content_in_key(row_key) -%}
+    bigint(nullif(regexp_extract({{ row_key }}, '-c([0-9]+)', 1), ''))
+{%- endmacro %}
+
 {% macro run_fact_keys() -%}
     {#- The keys of `_last_run`. previous_verdict_run and loads_to_read describe the values. -#}
     {%- do return({

@@ -42,6 +42,28 @@
     {%- do return({'table': node.relation_name, 'arguments': arguments}) -%}
 {%- endmacro %}
 
+{% macro input_of_model(node) -%}
+    {#- For an operation: the table or view that a model reads. It is none for a CTE, or if the model reads several. -#}
+    {%- set name, parents = node.config.meta.get('resequencer_input', {}).get('name'), node.depends_on.get('nodes', []) -%}
+    {%- if name or parents | length != 1 -%}{%- do return(name if name and not resequencer.is_cte(name) else none) -%}{%- endif -%}
+    {%- set parent = graph.nodes.get(parents[0]) or graph.sources[parents[0]] -%}
+    {%- do return(none if parent.config.get('materialized') == 'ephemeral' else parent.relation_name) -%}
+{%- endmacro %}
+
+{% macro rows_with_values(columns, argument, given) -%}
+    {#- For an operation: SQL for the rows with the `given` value, or list of values, in these columns. Values are compared as text. -#}
+    {%- set values = [] if given is none else given if given is sequence and given is not string else [given] -%}
+    {%- do resequencer.check_argument(
+        values | length == columns | length, argument, given,
+        'one value for each of: ' ~ columns | join(', ') if columns else 'left out, because the model has one sequence'
+    ) -%}
+    {%- set conditions = [] -%}
+    {%- for column, value in zip(columns, values) -%}
+        {%- do conditions.append('string(' ~ column ~ ') <=> ' ~ resequencer.sql_text(value | lower if value is boolean else value)) -%}
+    {%- endfor -%}
+    {%- do return(conditions | join(' and ') or 'true') -%}
+{%- endmacro %}
+
 {% macro _config_behind(relation) -%}
     {#- The config of the model that a relation names, or {}. -#}
     {%- for node in (graph.get('nodes', {}).values() if execute else []) if node.relation_name == relation | string -%}
@@ -56,6 +78,12 @@
     {%- do parts.append(resequencer.microseconds_of_time(arrived_at, columns.get(arrived_at)))
         if arrived_at and '_metadata.' not in arrived_at -%}
     {%- do return((parts + resequencer.list_argument('tiebreak', arguments.get('tiebreak'))) | join(', ')) -%}
+{%- endmacro %}
+
+{% macro stored_timer_start(names, sort_key, arguments, types={}) -%}
+    {#- The timer_start of a stored row. `sort_key` is SQL for its key, or none. -#}
+    {%- set is_time = resequencer.is_time_key(sort_key, types.get(sort_key)) if sort_key else 'false' -%}
+    {%- do return(resequencer.timer_start(names.arrived_us, names.number, is_time, arguments.get('planned_times'))) -%}
 {%- endmacro %}
 
 {% macro model_with(field, value, argument, given) -%}

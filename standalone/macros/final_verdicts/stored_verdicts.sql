@@ -42,7 +42,8 @@
             {{ names.verdict }} as verdict,
             {{ names.release_position }} as release_position,
             if({{ is_held }}, {{ resequencer.stored_fact(names.last_run, 'clock_us') }}, null) as held_until_us,
-            if({{ is_held }}, {{ resequencer.stored_fact(names.last_run, 'bake_us') }}, null) + {{ names.arrived_us }} as due_us
+            if({{ is_held }}, {{ resequencer.stored_fact(names.last_run, 'bake_us') }}, null)
+                + {{ resequencer.stored_timer_start(names, sort_key, rule.arguments, rule.columns) }} as due_us
         from {{ relation }}
 
     ),

@@ -48,9 +48,19 @@
     {%- endif -%}
 {%- endmacro %}
 
+{% macro refuse_whole_rebuilds(what) -%}
+    {#- For a call with store or loaded_at in a model that is not incremental. -#}
+    {%- if resequencer.is_building() -%}
+        {%- do exceptions.raise_compiler_error(
+            model.name ~ ' has store or loaded_at, but is materialized as ' ~ config.get('materialized') ~ ', so it would keep no ' ~ what
+            ~ " whose input expires. Fix: give store='delta' and no other materialization, or leave out store and loaded_at."
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
+
 {% macro check_merge_config(key, added_columns, user_columns=none, safe_predicates=[]) -%}
     {#-
-        Stops an incremental model unless it merges by `key`, and updates the columns that the macro adds.
+        Stops an incremental model unless it merges all of the macro's rows by `key`, and updates the columns that the macro adds.
         `user_columns` has the other columns of the macro's result, if they are known.
     -#}
     {%- if not resequencer.is_incremental_model() -%}{%- do return(none) -%}{%- endif -%}
@@ -62,6 +72,7 @@
         ) -%}
     {%- endif -%}
 
+    {%- do resequencer.check_kept_rows() -%}
     {%- do resequencer._check_skipped_columns(key, added_columns, user_columns) -%}
     {%- if resequencer.hides_stored_rows(key, safe_predicates) and resequencer.is_building() -%}
         {%- do resequencer.warn_of_input(

@@ -10,12 +10,12 @@
     {#- Whether a select around the macro names its columns, and so may rename or convert them. -#}
     {%- set listed = '(?:[*]\\s*except|\\b_remembered)\\b' -%}
     {%- set before_call = listed ~ '(?:(?!\\bfrom\\b).)*from[\\s(]*[{][{][-\\s]*resequencer' -%}
-    {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer.model_code()) is not none) -%}
+    {%- do return(modules.re.search('(?is)' ~ before_call ~ '|resequencer[.].*' ~ listed, resequencer.bare_model_code()) is not none) -%}
 {%- endmacro %}
 
 {% macro model_names_all_columns() -%}
     {#- Whether a select around the macro has no `*`. Only such a select names the internal columns. -#}
-    {%- do return(modules.re.search('\\b(_last_run|_remembered)\\b', resequencer.model_code()) is not none) -%}
+    {%- do return(modules.re.search('(_last_run|\\b_remembered)\\b', resequencer.model_code()) is not none) -%}
 {%- endmacro %}
 
 {% macro model_is_bare_call() -%}
@@ -34,12 +34,17 @@
 {%- endmacro %}
 
 {% macro configs_in_model() -%}
-    {#- The names in the model's own calls of config(). A text with Jinja, such as a hook, would seem to end the call. -#}
-    {%- set code, names = modules.re.sub("(?s)(['\"]\\w+['\"])|" ~ resequencer._quoted_text(), '\\1', resequencer.model_code()), [] -%}
+    {#- The names in the model's own calls of config(). -#}
+    {%- set code, names = resequencer.bare_model_code(), [] -%}
     {%- for call in modules.re.findall('(?s)\\bconfig\\s*[(](.*?)[)]\\s*-?[}%][}]', code) -%}
         {%- do names.extend(modules.re.findall("(\\w+)['\"]?\\s*[=:]", call)) -%}
     {%- endfor -%}
     {%- do return(names) -%}
+{%- endmacro %}
+
+{% macro bare_model_code() -%}
+    {#- The model's code without its quoted texts of several words. A hook in such a text would look like a call. -#}
+    {%- do return(modules.re.sub("(?s)(['\"`]\\w+['\"`])|" ~ resequencer._quoted_text(), '\\1', resequencer.model_code())) -%}
 {%- endmacro %}
 
 {% macro model_code() -%}

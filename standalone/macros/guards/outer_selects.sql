@@ -1,48 +1,77 @@
-{% macro check_outer_selects(rule, names, input_names) -%}
-    {#-
-        Stops a model whose text surely drops rows or needed columns of the macro's result. A later run reads them back.
-        This sees only plain selects around the call. check_stored_rows notices the others, one run later.
-    -#}
+{#- These checks see only plain selects around the call. For final verdicts, check_stored_rows notices the others, one run later. -#}
+
+{% macro check_kept_rows() -%}
+    {#- Stops an incremental model whose text drops rows of the macro's result. -#}
+    {%- for select in resequencer._selects_around_call() -%}
+        {%- set filters = modules.re.findall('\\b(where|limit)\\b(?!\\s+(?:true|1\\s*=\\s*1)\\s*(?:$|order\\b))', select.clauses) -%}
+        {%- for clause in filters -%}{%- do resequencer._refuse_select('has a `' ~ clause ~ '`') -%}{%- endfor -%}
+        {%- for join in select.joins -%}
+            {%- do resequencer._refuse_select('has a `' ~ join ~ '`', "use a left join from the macro's rows, or ") -%}
+        {%- endfor -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro check_kept_columns(rule, names, input_names) -%}
+    {#- Stops a model of final verdicts whose text drops or converts a column that a later run needs. -#}
     {%- set needed = names.values() | reject('in', [names.settled_at, names.lateness_ms]) | map('lower') | list -%}
     {%- set of_input = input_names | map('lower') | list -%}
-    {%- for sql in rule.sequence + rule.tiebreak + rule.message_id + [rule.number, rule.is_last, rule.total, rule.loaded_at] if sql -%}
+    {%- for sql in resequencer.arguments_over_stored_rows(rule) -%}
         {%- set words = modules.re.findall('\\w+', sql | lower) -%}
         {%- do needed.extend(words if modules.re.fullmatch('[A-Za-z_]\\w*', sql) else words | select('in', of_input) | list) -%}
     {%- endfor -%}
     {%- for select in resequencer._selects_around_call() -%}
-        {%- set faults = [] -%}
-        {%- for clause in modules.re.findall('\\b(where|limit)\\b(?!\\s+(?:true|1\\s*=\\s*1)\\s*(?:$|order\\b))', select.clauses) -%}
-            {%- do faults.append('has a `' ~ clause ~ '`') -%}
-        {%- endfor -%}
         {%- for name in needed + of_input if name in select.omitted or (select.listed is not none and name not in select.listed) -%}
-            {%- do faults.append('leaves out ' ~ name) if name in needed -%}
-            {%- do faults.append('renames or converts ' ~ name) if name in select.used -%}
+            {%- do resequencer._refuse_select('leaves out ' ~ name) if name in needed -%}
+            {%- do resequencer._refuse_select('renames or converts ' ~ name) if name in select.used -%}
         {%- endfor -%}
-        {%- if faults -%}
-            {%- do exceptions.raise_compiler_error(
-                model.name ~ " must store all of the macro's rows and columns unchanged, because the next run reads them back."
-                ~ ' A select around the macro ' ~ faults[0] ~ '. Fix: do that in a model downstream. This one may add columns.'
-            ) -%}
-        {%- endif -%}
     {%- endfor -%}
 {%- endmacro %}
 
+{% macro _refuse_select(fault, other_fix='') -%}
+    {%- do exceptions.raise_compiler_error(
+        model.name ~ " must store all of the macro's rows and columns unchanged, because the next run reads them back."
+        ~ ' A select around the macro ' ~ fault ~ '. Fix: ' ~ other_fix ~ 'do that in a model downstream. This one may add columns.'
+    ) -%}
+{%- endmacro %}
+
 {% macro _selects_around_call() -%}
-    {#- Follows the model's last select through its subqueries and CTEs. The list is empty unless that leads to the call. -#}
     {%- if resequencer.model_is_bare_call() -%}{%- do return([]) -%}{%- endif -%}
     {%- set parts = resequencer._parts_in_parentheses(resequencer._sql_with_marked_call()) -%}
-    {%- set ctes = dict(modules.re.findall('(\\w+)\\s+as\\s+(#[0-9]+)', parts | join(' '))) -%}
+    {%- set ctes = dict(modules.re.findall('(\\w+)\\s+as\\s+#([0-9]+)', parts | join(' '))) -%}
+    {%- do return(resequencer._selects_up_to_call(parts | length - 1, parts, ctes, []) or []) -%}
+{%- endmacro %}
 
-    {%- set selects, texts = [], [parts[-1]] -%}
-    {%- for _ in range(parts | length) -%}
-        {%- if modules.re.search('^\\s*_call\\s*$', texts[-1]) -%}{%- do return(selects) -%}{%- endif -%}
-        {%- set found = modules.re.findall('(?s)\\bselect\\b(.*?)(?<!distinct )\\bfrom\\s+(#?\\w+)(.*)', texts[-1]) -%}
-        {%- set source = ctes.get(found[0][1], found[0][1]) if found else '' -%}
-        {%- if not source.startswith('#') or modules.re.search('\\bselect\\b', found[0][2]) -%}{%- do return([]) -%}{%- endif -%}
-        {%- do selects.append(dict(resequencer._select_list(found[0][0], parts), clauses=found[0][2])) -%}
-        {%- do texts.append(parts[source[1:] | int]) -%}
+{% macro _selects_up_to_call(index, parts, ctes, visited) -%}
+    {#- Follows a part's last select through its subqueries and CTEs. Returns none unless that leads to the call. -#}
+    {%- if modules.re.search('(^|#[0-9]+)\\s*_call\\s*$', parts[index]) -%}{%- do return([]) -%}{%- endif -%}
+    {%- set found = modules.re.findall('(?s)\\bselect\\b(.*?)(?<!distinct )\\bfrom\\s+(.*)', parts[index]) -%}
+    {%- if not found or index in visited or modules.re.search('\\bselect\\b', found[0][1]) -%}{%- do return(none) -%}{%- endif -%}
+    {%- do visited.append(index) -%}
+
+    {#- The sources stand at the even places, and the joins between them. -#}
+    {%- set joins = '(,|\\b(?:(?:natural|inner|left|right|full|outer|cross|semi|anti) )*join\\b)' -%}
+    {%- set pieces = modules.re.split(joins, modules.re.split('\\b(?:where|group by|order by|window)\\b', found[0][1])[0]) -%}
+    {%- for piece in pieces -%}
+        {%- set source = (piece.split() or [''])[0] -%}
+        {%- set part = ctes.get(source, source[1:] if source.startswith('#') else none) -%}
+        {%- set inner = resequencer._selects_up_to_call(part | int, parts, ctes, visited) if part else none -%}
+        {%- if inner is not none -%}
+            {%- set own = {'clauses': found[0][1], 'joins': resequencer._dropping_joins(pieces, loop.index0)} -%}
+            {%- do return([dict(resequencer._select_list(found[0][0], parts), **own)] + inner) -%}
+        {%- endif -%}
     {%- endfor -%}
-    {%- do return([]) -%}
+    {%- do return(none) -%}
+{%- endmacro %}
+
+{% macro _dropping_joins(pieces, place) -%}
+    {#- The joins that can drop a row of the source at that place. A join without a condition drops none. -#}
+    {%- set dropping = [] -%}
+    {%- for at in range([place - 1, 1] | max, pieces | length, 2) -%}
+        {%- set keeps = 'right|full' if at < place else '(left|full)(?! (semi|anti))' -%}
+        {%- set has_condition = modules.re.search('natural|\\b(using|on(?! (true|1 ?= ?1)\\s*$))\\b', pieces[at] ~ pieces[at + 1]) -%}
+        {%- do dropping.append(pieces[at]) if has_condition and not modules.re.search(keeps, pieces[at]) -%}
+    {%- endfor -%}
+    {%- do return(dropping) -%}
 {%- endmacro %}
 
 {% macro _select_list(text, parts) -%}
@@ -70,7 +99,7 @@
     {%- set expressions = modules.re.findall('(?s)[{][{].*?[}][}]', code) -%}
     {%- set direct, unknown = [], [] -%}
     {%- for one in expressions -%}
-        {%- do direct.append(one) if modules.re.match('[{\\s-]*resequencer[.]resequence\\b', one) -%}
+        {%- do direct.append(one) if modules.re.match('[{\\s-]*resequencer[.](resequence|latest_state|state_history|assembled_)', one) -%}
         {%- do unknown.append(one) if not modules.re.match('[{\\s-]*(config|ref|source|var|this)\\b', one) -%}
     {%- endfor -%}
     {%- set calls = direct or unknown -%}

@@ -81,6 +81,16 @@
     {%- do return(types) -%}
 {%- endmacro %}
 
+{% macro stored_type(name, types) -%}
+    {#- The type of a model's column, whatever the case of its name, or none. -#}
+    {%- do return(dict(zip(types | map('lower'), types.values())).get(name | lower)) -%}
+{%- endmacro %}
+
+{% macro stored_column(name, types) -%}
+    {#- SQL for a column of the model, or null if the model lacks it. -#}
+    {%- do return(resequencer.quoted_name(name) if name | lower in types | map('lower') else 'null') -%}
+{%- endmacro %}
+
 {% macro types_of_expressions(relation, expressions) -%}
     {#- {SQL: type}. It is empty if a separate query may not find the input. -#}
     {%- if not (expressions and resequencer.can_be_queried(relation, expressions)) -%}{%- do return({}) -%}{%- endif -%}

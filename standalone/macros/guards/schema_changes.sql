@@ -22,8 +22,8 @@
         'by_position': resequencer._fits_by_position, 'by_name': resequencer._fits_by_name, 'as_json': resequencer._fits_as_json,
     }[read_back] -%}
     {%- set checks = [] -%}
-    {#- dbt compares the types itself with sync_all_columns. An outer select may convert them. -#}
-    {%- if config.get('on_schema_change') == 'sync_all_columns' or resequencer.model_lists_columns() -%}{%- do return([]) -%}{%- endif -%}
+    {#- dbt compares the types itself with sync_all_columns. -#}
+    {%- if config.get('on_schema_change') == 'sync_all_columns' -%}{%- do return([]) -%}{%- endif -%}
     {%- for name, sql in columns.items() -%}
         {%- for stored_name, type in stored_types.items() if stored_name | lower == name | lower -%}
             {%- do checks.append({
@@ -39,7 +39,7 @@
 {% macro check_known_types(checks, input_types) -%}
     {#-
         Stops at a type that cannot continue the stored one. `input_types` has the known types as {SQL: type}.
-        Returns the checks that only the query can make: those of unknown types, and those of values that need a cast.
+        Returns the checks that only the query can make: those of unknown types, and of values that need a cast or may be too large.
     -#}
     {%- set changed, items = [], [] -%}
     {%- for check in checks if check.sql in input_types and input_types[check.sql] != check.stored -%}
@@ -51,8 +51,10 @@
     {%- endfor -%}
 
     {%- set remaining, errors = checks | rejectattr('sql', 'in', input_types) | list, [] -%}
-    {%- for check, error in zip(changed, run_query('select ' ~ items | join(', ')).rows[0] if items else []) if error -%}
-        {%- if check.column and resequencer.can_cast_values(input_types[check.sql], check.stored) -%}
+    {%- for check, error in zip(changed, run_query('select ' ~ items | join(', ')).rows[0] if items else []) -%}
+        {%- if not error -%}
+            {%- do remaining.append(check) if resequencer._may_overflow(check) -%}
+        {%- elif check.column and resequencer.can_cast_values(input_types[check.sql], check.stored) -%}
             {%- do remaining.append(dict(check, cast_from=input_types[check.sql])) -%}
         {%- else -%}
             {%- do errors.append(error) -%}
@@ -75,7 +77,16 @@
     {%- else %}
     when not {{ check.fits(type, check.stored) }} then raise_error({{ resequencer._type_error(check, type) }})
     {%- endif %}
+    {%- if resequencer._may_overflow(check) and not check.cast_from %}
+    when {{ type }} <> '{{ check.stored }}' and isnotnull({{ check.sql }}) and isnull(try_cast({{ check.sql }} as {{ check.stored }}))
+        then raise_error({{ resequencer._type_error(check, type, names_value='true') }})
+    {%- endif %}
     {%- endfor %}
+{%- endmacro %}
+
+{% macro _may_overflow(check) -%}
+    {#- With storeAssignmentPolicy=LEGACY, a merge would store another value. An order value is stored as JSON, which has no limit. -#}
+    {%- do return(check.read_back and modules.re.fullmatch('(tiny|small|big)?int|decimal[(][0-9,]+[)]', check.stored) is not none) -%}
 {%- endmacro %}
 
 {% macro stop_at_gained_columns(names, fix) -%}
@@ -196,7 +207,7 @@
 {%- endmacro %}
 
 {% macro _fits_by_position(type, stored) -%}
-    {#- The same type fits, and so does a number that the merge need not round. The merge itself stops at a value that is too large. -#}
+    {#- The same type fits, and so does a number that the merge need not round. -#}
     {%- set narrower = {'float': ['tinyint', 'smallint'], 'double': ['tinyint', 'smallint', 'int', 'float']}.get(stored, []) -%}
     {%- set given, wanted = resequencer._plain_type(type, stored), resequencer._plain_type(resequencer.sql_text(stored), stored) -%}
     (

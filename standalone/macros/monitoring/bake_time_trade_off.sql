@@ -9,6 +9,7 @@
     {%- set rule = {
         'is_sorted': is_sorted, 'bake_us': 'bake_us', 'start': none if is_sorted else 'start', 'given': {}, 'is_strict': true,
         'has_last': not is_sorted, 'is_last': not is_sorted, 'total': not is_sorted, 'tiebreak': true, 'tie': 'is_copy',
+        'is_time': 'is_time_key', 'is_planned': stored.arguments.get('planned_times'),
     } -%}
     select * from (
     with {{ resequencer._given_bake_times(bake_times) if bake_times is not none else resequencer._useful_bake_times(relation, names) }}
@@ -20,14 +21,16 @@
             {{ resequencer.sequence_key_of(stored.sequence) }} as stored_key,
             {{ stored.number }} as number,
             {{ names.arrived_us }} as arrived_us,
-            {%- if not is_sorted %}
+            {%- if is_sorted %}
+            {{ resequencer.is_time_key(stored.sort_key, stored.columns.get(stored.sort_key)) }} as is_time_key,
+            {%- else %}
             {{ names.start }} as start,
             {{ names.last_number }} = {{ names.number }} as is_last,
             {{ names.last_number }} - {{ names.start }} + 1 as total,
             {%- endif %}
             struct({{ resequencer.order_within_arrival(stored.row_key, stored.arguments, stored.columns) }})
                 as tiebreak,
-            {{ names.reason }} <=> 'duplicate' as is_copy
+            {{ resequencer.is_copy(names.reason) }} as is_copy
         from {{ relation }}
         where {{ names.verdict }} <> 'failure'{% if is_sorted %} and not {{ names.reason }} <=> 'duplicate'{% endif %}
             and {{ names.number }} is not null

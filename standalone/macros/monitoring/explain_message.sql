@@ -6,14 +6,10 @@
     {%- set key = sort_key if number is none else number -%}
     {%- do resequencer.check_argument(key is not none, 'number', none, 'the number or the sort key of the message') -%}
 
-    {%- set values = [] if sequence is none else sequence if sequence is sequence and sequence is not string else [sequence] -%}
-    {%- do resequencer.check_argument(
-        values | length == rule.sequence | length, 'sequence', sequence,
-        'one value for each of: ' ~ rule.sequence | join(', ') if rule.sequence else 'left out, because the model has one sequence'
-    ) -%}
-
-    {%- set copies = resequencer.first_row(resequencer._copies_with_causes(named.table, rule, names, values, key)).copies -%}
-    {%- set subject = ('key ' if rule.is_sorted else 'number ') ~ key ~ (' of ' ~ values | join(', ') if values else '') -%}
+    {%- set of_sequence = resequencer.rows_with_values(rule.sequence, 'sequence', sequence) -%}
+    {%- set copies = resequencer.first_row(resequencer._copies_with_causes(named.table, rule, names, of_sequence, key)).copies -%}
+    {%- set shown = sequence | join(', ') if sequence is sequence and sequence is not string else sequence -%}
+    {%- set subject = ('key ' if rule.is_sorted else 'number ') ~ key ~ (' of ' ~ shown if rule.sequence else '') -%}
     {%- if not copies -%}
         {%- do exceptions.raise_compiler_error(resequencer.printable(
             model ~ ' has no row with ' ~ subject ~ '. It has not arrived, or no run has read it yet. Otherwise check the values.'
@@ -31,8 +27,8 @@
     {%- for line in lines -%}{%- do print(resequencer.printable(line)) -%}{%- endfor -%}
 {%- endmacro %}
 
-{% macro _copies_with_causes(table, rule, names, values, key) -%}
-    {%- set shown = 'struct(other.arrived_us, other.number, other.shown, other.settled_us)' -%}
+{% macro _copies_with_causes(table, rule, names, of_sequence, key) -%}
+    {%- set shown = 'struct(other.starts_us, other.arrived_us, other.number, other.shown, other.settled_us)' -%}
     with _rows as (
 
         -- The rows of the sequence.
@@ -40,9 +36,12 @@
             {{ resequencer.stored_row_key(table, names) }} as row_key,
             {{ names.number }} as number,
             string({{ names.sort_key if rule.is_sorted else names.number }}) as shown,
+            nvl(string({{ rule.number }}), '') as given,
+            {{ resequencer.failed_value(rule, names.reason) }} as failed_value,
             {{ names.verdict }} as verdict,
             {{ names.reason }} as reason,
             {{ names.arrived_us }} as arrived_us,
+            {{ resequencer.stored_timer_start(names, rule.is_sorted and names.sort_key, {'planned_times': rule.is_planned}) }} as starts_us,
             {{ resequencer.microseconds_of_time(rule.arrived_at) if '_metadata' not in rule.arrived_at else 'null' }} as own_us,
             unix_micros({{ names.settled_at }}) as settled_us,
             {{ names.release_position }} as position,
@@ -50,10 +49,7 @@
             {{ names.start }} as start,
             {{ names.last_run }} as last_run
         from {{ table }}
-        where true
-            {%- for column, value in zip(rule.sequence, values) %}
-            and string({{ column }}) <=> {{ resequencer.sql_text(value | lower if value is boolean else value) }}
-            {%- endfor %}
+        where {{ of_sequence }}
 
     ),
 
@@ -61,7 +57,8 @@
 
         select * from _rows
         where number = {{ resequencer.number_of(dict(rule, types={rule.number: 'string'}), resequencer.sql_text(key)) }}
-        order by arrived_us, reason <=> 'duplicate', row_key
+            or given = {{ resequencer.sql_text(key) }}
+        order by arrived_us, {{ resequencer.is_copy('reason') }}, row_key
         limit 20
 
     ),
@@ -83,7 +80,8 @@
     )
 
     select sort_array(collect_list(struct(
-        arrived_us, reason <=> 'duplicate' as is_copy, verdict, reason, own_us, settled_us, position, settled_run,
+        arrived_us, {{ resequencer.is_copy('reason') }} as is_copy, verdict, reason, own_us, settled_us, position, settled_run,
+        failed_value, starts_us,
         bigint(substring_index(row_key, '-', 1)) as landed_run, overtaken_by, timer_of, freed_by,
         coalesce(try_add(released_before, 1), start) as missing, {{ resequencer.stored_fact('last_run', 'bake_us') }} as bake_us
     ))) as copies
@@ -107,18 +105,21 @@
 
 {% macro _cause_of(copy, rule) -%}
     {%- set noun = 'key' if rule.is_sorted else 'number' -%}
-    {%- if copy.reason == 'late' and copy.overtaken_by -%}
+    {%- if copy.verdict == 'failure' -%}
+        {%- do return([resequencer.cause_of_failure(copy.reason, copy.failed_value, rule)]) -%}
+    {%- elif copy.reason == 'late' and copy.overtaken_by -%}
         {%- set other = copy.overtaken_by -%}
         {%- do return([
             'It was overtaken by ' ~ noun ~ ' ' ~ other.shown ~ ', which arrived at ' ~ resequencer.shown_time(other.arrived_us)
             ~ ' and was released at ' ~ resequencer.shown_time(other.settled_us) ~ '.',
-            'A bake time above {:.15g} seconds would have waited for it.'.format((copy.arrived_us - other.arrived_us) / 1000000),
+            'A bake time above {:.15g} seconds would have waited for it.'.format((copy.arrived_us - other.starts_us) / 1000000),
         ]) -%}
     {%- elif copy.reason in ['waiting_for_predecessor', 'baking'] -%}
         {%- set blocked = [] if copy.reason == 'baking' else ['It waits for number ' ~ copy.missing ~ '.'] -%}
+        {%- do blocked.append('Its key lies after its arrival, so its own timer starts only then.') if copy.starts_us > copy.arrived_us -%}
         {%- if copy.bake_us is none -%}{%- do return(blocked + ['Without a bake time, it waits forever.']) -%}{%- endif -%}
         {%- do return(blocked + [
-            'It is due at ' ~ resequencer.shown_time(copy.timer_of.arrived_us + copy.bake_us) ~ ' at the latest, when '
+            'It is due at ' ~ resequencer.shown_time(copy.timer_of.starts_us + copy.bake_us) ~ ' at the latest, when '
             ~ noun ~ ' ' ~ copy.timer_of.shown ~ ' has waited for the stored bake time of {:.15g} seconds.'.format(copy.bake_us / 1000000)
         ]) -%}
     {%- elif copy.verdict == 'released' and copy.settled_us > copy.arrived_us -%}
@@ -130,9 +131,12 @@
     {%- endif -%}
     {%- do return({
         'duplicate': ['An earlier row has the same ' ~ ('key and message_id' if rule.is_sorted else 'number') ~ '.'],
+        'conflicting_duplicate': [
+            'An earlier row has the same number, but ' ~ ('another message_id' if rule.content_id else 'other contents')
+            ~ '. The counter may have restarted.'
+        ],
         'after_clock': ['The clock has not reached its arrival yet.'],
         'before_start': ['The sequence starts at a higher number.'],
         'after_last': ['Another row has announced a lower last number.'],
-        'last_conflict': ['It announces a last number that contradicts an earlier announcement, or its own total.'],
     }.get(copy.reason, [])) -%}
 {%- endmacro %}

@@ -7,7 +7,7 @@ macros:
       - &number {name: number, type: "optional[string]", description: The column with the consecutive whole numbers.}
       - &arrived_at {name: arrived_at, type: "optional[string]", description: The time of arrival. Only resequence and bake_time need it.}
       - &bake_time {name: bake_time, type: "optional[string]", description: "How long a row waits for lower numbers, such as 10m. None waits forever."}
-      - &start {name: start, type: any, description: "The first number, or auto. The default is 1."}
+      - &start {name: start, type: any, description: "The first number, or auto. The default is 1, and then a number 0 stops the run."}
       - &is_last {name: is_last, type: "optional[string]", description: SQL that is true for the last row of a sequence.}
       - &total {name: total, type: "optional[string]", description: SQL for the number of rows in the sequence.}
       - &tiebreak {name: tiebreak, type: any, description: The column or columns that order rows with equal arrival times.}
@@ -17,9 +17,10 @@ macros:
       - {name: lookback, type: any, description: "The default, all, finds new rows in every load. A duration or a number is a distance below the newest stored load."}
       - &max_lag {name: max_lag, type: "optional[string]", description: "With as_of newest: how far the clock may be behind the current time, such as 2h."}
       - &sort_key {name: sort_key, type: "optional[string]", description: "A time, a date or a whole number that orders the rows, instead of number. It needs a bake time."}
-      - &message_id {name: message_id, type: any, description: "With sort_key: the column or columns that make a row with the same key a duplicate."}
+      - &message_id {name: message_id, type: any, description: "The column or columns that make a row with the same number or sort key a duplicate."}
       - {name: store, type: "optional[string]", description: "delta or iceberg. It makes verdicts final, and sets the model's config."}
       - {name: strict_bake_time, type: "optional[bool]", description: "Whether a final verdict is late as soon as a higher row has baked, even within one run."}
+      - &planned_times {name: planned_times, type: bool, description: "With sort_key: whether a time after its own arrival starts its timer at once."}
   - name: sequence_status
     description: One row per sequence of a relation, with its next expected number, its counts and whether it is complete.
     arguments: &arguments
@@ -38,6 +39,7 @@ macros:
       - *max_lag
       - *sort_key
       - *message_id
+      - *planned_times
   - name: missing_numbers
     description: One row per gap in the sequences of a relation, with its range and whether it is open or skipped.
     arguments: *arguments

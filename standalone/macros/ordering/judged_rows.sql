@@ -11,7 +11,8 @@
     {%- set by_arrival = resequencer.order_of_copies(rule, earlier) -%}
     {%- set finds_start = rule.start is none and not rule.is_sorted -%}
     {%- set waits = "'baking'" if rule.is_sorted else "'waiting_for_predecessor'" -%}
-    {%- set bypassed = "'late', 'duplicate'" ~ (", 'before_start'" if rule.start else '') ~ (", 'after_last'" if rule.has_last else '') -%}
+    {%- set bypassed = "'late', 'duplicate'" ~ (", 'conflicting_duplicate'" if rule.content else '')
+        ~ (", 'before_start'" if rule.start else '') ~ (", 'after_last'" if rule.has_last else '') -%}
     {%- set may_be_late = earlier or (rule.is_strict and rule.bake_us is not none) -%}
     {{ resequencer._checked_rows(rows, rule, earlier, in_sequence) }}
 
@@ -101,6 +102,9 @@
             {%- if rule.has_last and rule.is_strict %}
             max(is_accepted and arrival >= ending.arrival) over up_to as was_held_at_ending,
             {%- endif %}
+            {%- if rule.content %}
+            last(if(is_first_copy, nvl(content, -1), null), true) over up_to as first_content, -- -1 is unknown
+            {%- endif %}
             {%- if rule.loaded_at %}
             count(*) over up_to as row_count,
             {%- endif %}
@@ -118,6 +122,9 @@
             *,
             case
                 when rejection is not null then rejection
+                {%- if rule.content %}
+                when not is_first_copy and content <> nullif(first_content, -1) then 'conflicting_duplicate'
+                {%- endif %}
                 when not is_first_copy then 'duplicate'
                 {%- if may_be_late %}
                 when not is_accepted then 'late'
@@ -184,6 +191,18 @@
 
     ),
 
+    {% elif rule.mixes_keys -%}
+    _started as (
+
+        -- Times and numbers have no common order. A sequence keeps the kind that it has released, or else takes the more common one.
+        select *, {{ resequencer.first_not_null([
+            earlier and 'has_released_times',
+            'avg(if(fault is null and arrived_us <= clock_us, int(is_time_key), null)) over (' ~ in_sequence ~ ') >= 0.5',
+        ]) }} as has_times
+        from {{ rows }}
+
+    ),
+
     {% endif -%}
     _checked as (
 
@@ -199,6 +218,11 @@
             case
                 when arrived_us > clock_us then 'after_clock'
                 when fault is not null then fault
+                {%- if rule.mixes_keys %}
+                when is_time_key <> has_times then 'invalid_key'
+                {%- elif rule.assumes_start %}
+                when number = 0 then raise_error('{{ resequencer.zero_error() }}')
+                {%- endif %}
                 {%- if rule.given.start != 'auto' and not rule.is_sorted %}
                 when number < {{ rule.start }} then 'before_start'
                 {%- endif %}
@@ -206,7 +230,7 @@
                 when is_last and number <> {{ by_total }} then 'last_conflict'
                 {%- endif %}
             end as {{ 'own_rejection' if rule.has_last else 'rejection' }}
-        from {{ '_started' if rule.start == 'lowest_number' else rows }}
+        from {{ '_started' if rule.start == 'lowest_number' or rule.mixes_keys else rows }}
 
     ),
     {%- if rule.has_last %}
@@ -279,6 +303,7 @@
 {%- endmacro %}
 
 {% macro _compared_keys(rule, in_sequence, by_arrival) -%}
+    {%- set starts_us = resequencer.timer_start('arrived_us', 'number', rule.is_time, rule.is_planned) -%}
     _first_copies as (
 
         {%- if rule.message_id %}
@@ -302,10 +327,13 @@
     _compared as (
 
         -- The first row with a higher key has overtaken this row. An equal key starts its timer, too.
+        {%- if starts_us != 'arrived_us' %}
+        -- A time after its own arrival counts only from that time on.
+        {%- endif %}
         select
             *,
-            min(if(rejection is null, arrived_us, null)) over higher as overtaken_us,
-            min(if(rejection is null, arrived_us, null)) over equal_or_higher as baking_since_us
+            min(if(rejection is null, {{ starts_us }}, null)) over higher as overtaken_us,
+            min(if(rejection is null, {{ starts_us }}, null)) over equal_or_higher as baking_since_us
         from _first_copies
         window
             higher as ({{ in_sequence }} order by number desc range between unbounded preceding and 1 preceding),

@@ -1,8 +1,9 @@
 {% macro missing_numbers(
-    relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
-    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none, sort_key=none, message_id=none
+    relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=none,
+    is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none, sort_key=none, message_id=none,
+    planned_times=false
 ) -%}
-    {%- do resequencer.refuse_sort_key('missing_numbers') if sort_key is not none or message_id is not none -%}
+    {%- do resequencer.refuse_sort_key('missing_numbers') if sort_key is not none -%}
     {%- set rule = resequencer.ordering_rule(
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag, end=end
     ) -%}

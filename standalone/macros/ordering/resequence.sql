@@ -1,7 +1,7 @@
 {% macro resequence(
-    relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=1,
+    relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=none,
     is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none, max_lag=none,
-    sort_key=none, message_id=none, store=none, strict_bake_time=none
+    sort_key=none, message_id=none, store=none, strict_bake_time=none, planned_times=false
 ) -%}
     {%- set is_final = store is not none or loaded_at is not none -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
@@ -13,7 +13,7 @@
     {%- set arguments = {
         'sequence': sequence, 'number': number, 'arrived_at': arrived_at, 'bake_time': bake_time, 'start': start,
         'is_last': is_last, 'total': total, 'tiebreak': tiebreak, 'prefix': prefix, 'sort_key': sort_key, 'message_id': message_id,
-        'as_of': 'newest' if as_of is none and is_final else as_of, 'max_lag': max_lag,
+        'as_of': 'newest' if as_of is none and is_final else as_of, 'max_lag': max_lag, 'planned_times': planned_times,
         'strict_bake_time': not is_final if strict_bake_time is none else strict_bake_time,
     } -%}
     {%- set load = arrived_at if loaded_at is none and is_final else loaded_at -%}
@@ -21,12 +21,13 @@
     {%- set refresh = resequencer.refresh_of_verdicts(relation, rule) -%}
 
     {%- if is_final -%}
-        {%- do resequencer.configure_final_model(store, rule, arguments) -%}
+        {%- do resequencer.configure_final_model(relation, store, rule, arguments) -%}
         {%- set previous_run = resequencer.previous_verdict_run(refresh.rows, rule, resequencer.hashes_of_rule(relation, rule)) -%}
         {{- resequencer.final_verdicts(refresh.rows, previous_run.rule, previous_run, refresh.guard) -}}
     {%- else -%}
         {%- set columns = resequencer.known_columns(relation) -%}
         {%- set rule = resequencer.with_input_types(rule, relation, columns) -%}
+        {%- set rule = resequencer.with_content(rule, columns) -%}
         {{- resequencer._verdicts_of_whole_input(relation, rule, columns, refresh.guard) -}}
         {%- do resequencer.check_valid_rows(relation, rule) -%}
     {%- endif -%}

@@ -36,7 +36,7 @@
 {% macro _changed_sequences(relation, rule, checksum, maybe_missing, row_key) -%}
     {%- set lost = 'The input of ' ~ model.name ~ ' no longer gives a stored ' ~ row_key ~ ', and a merge cannot delete it.'
         ~ ' Fix: restore a lost row, delete its sequence from the model, or use --full-refresh.'
-        ~ ' An input that expires needs the argument loaded_at. The row: ' -%}
+        ~ ' An input that expires needs the argument store. The row: ' -%}
     _input_checksums as (
 
         select

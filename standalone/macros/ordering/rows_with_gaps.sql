@@ -109,7 +109,8 @@
             sequence_hash, sequence_key, number, verdict, is_first_copy, ready_us, arrived_us,
             if(reason in ('waiting_for_predecessor', 'baking'), clock_us, null) as held_until_us,
             {%- if rule.bake_us is not none %}
-            if(reason in ('waiting_for_predecessor', 'baking'), arrived_us + {{ rule.bake_us }}, null) as due_us,
+            if(reason in ('waiting_for_predecessor', 'baking'),
+                {{ resequencer.timer_start('arrived_us', 'number', rule.is_time, rule.is_planned) }} + {{ rule.bake_us }}, null) as due_us,
             {%- endif %}
             {%- if rule.is_sorted %}
             given_number as sort_key,

@@ -1,28 +1,33 @@
 {% macro ordering_rule(
     relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix,
-    max_lag=none, loaded_at=none, lookback=none, end=none, sort_key=none, message_id=none, strict_bake_time=true
+    max_lag=none, loaded_at=none, lookback=none, end=none, sort_key=none, message_id=none, strict_bake_time=true, planned_times=false
 ) -%}
     {#-
         The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL, or none if the call lacks them.
         Those in `given` are as the call wrote them. with_input_types adds further entries.
           number  the argument number or sort_key. With the latter, the rule `is_sorted`
           start   the first number. It is none if the bake time finds it, and 'lowest_number' for 'auto' without a bake time
+          message_id, content_id  the argument message_id. With a sort key it tells rows apart, and with numbers only their contents
     -#}
     {%- do resequencer.check_relation_argument(relation) -%}
     {%- if sort_key is none -%}
         {%- do resequencer.check_argument(number is not none, 'number', none, 'given, unless the rows have a sort_key') -%}
         {%- do resequencer.check_sql_argument('number', number) -%}
-        {%- do resequencer.check_argument(message_id is none, 'message_id', message_id, 'left out, because it needs sort_key') -%}
     {%- else -%}
         {%- do resequencer._check_sort_key(sort_key, bake_time, {
             'number': number, 'start': none if start == 1 else start, 'is_last': is_last, 'total': total, 'end': end,
         }) -%}
     {%- endif -%}
+    {%- do resequencer.check_argument(
+        planned_times is boolean and (sort_key or not planned_times), 'planned_times', planned_times,
+        'true or false' if sort_key else 'left out, because it needs sort_key'
+    ) -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at) -%}
     {%- do resequencer.check_argument(arrived_at or bake_time is none, 'arrived_at', none, 'given with bake_time') -%}
     {%- do resequencer.check_sql_argument('is_last', is_last) -%}
     {%- do resequencer.check_sql_argument('total', total | string if total is integer else total) -%}
 
+    {%- set assumes_start, start = start is none and sort_key is none, 1 if start is none else start -%}
     {%- set is_number = modules.re.fullmatch('-?[0-9]+', start | string) and -(2 ** 63) <= start | int < 2 ** 63 -%}
     {%- do resequencer.check_argument(is_number or start == 'auto', 'start', start, "a whole number of 64 bits or 'auto'") -%}
 
@@ -33,17 +38,21 @@
     {%- do resequencer.check_prefix(prefix) -%}
 
     {%- set columns = resequencer.list_argument('sequence', sequence) -%}
+    {%- set ids = resequencer.list_argument('message_id', message_id) -%}
     {%- do return({
         'sequence': columns,
         'sequence_key': resequencer.sequence_key_of(columns),
         'number': number or sort_key,
         'is_sorted': sort_key is not none,
-        'message_id': resequencer.list_argument('message_id', message_id),
+        'is_planned': planned_times,
+        'message_id': ids if sort_key else [],
+        'content_id': [] if sort_key else ids,
         'arrived_at': arrived_at,
         'tiebreak': resequencer.list_argument('tiebreak', tiebreak),
         'bake_us': resequencer._bake_time_us(bake_time),
         'is_strict': strict_bake_time,
         'start': none if sort_key else start ~ 'L' if is_number else 'lowest_number' if bake_time is none else none,
+        'assumes_start': assumes_start,
         'has_last': is_last is not none or (total is not none and start != 'auto'),
         'is_last': is_last,
         'total': none if total is none else total | string,
@@ -93,4 +102,8 @@
     {%- do resequencer.check_argument(us is not none, 'bake_time', bake_time, "a duration such as '500ms', '30s', '10m', '2h' or '1d'") -%}
     {%- do resequencer.check_argument(us <= longest, 'bake_time', bake_time, "at most '36500d', or none to wait forever") -%}
     {%- do return(us) -%}
+{%- endmacro %}
+
+{% macro zero_error() -%}
+    A row has the number 0, but the call has no start. Fix: give start=0 if your numbers begin at 0, or start=1 to bypass such rows.
 {%- endmacro %}

@@ -27,7 +27,7 @@
             {%- for name, sql in {
                 'given_time': rule.arrived_at, 'given_flag': rule.is_last, 'given_total': rule.total, 'given_end': rule.end,
                 'given_clock': rule.clock.given, 'tiebreak': rule.tiebreak and resequencer._one_value(rule.tiebreak),
-                'message_id': rule.message_id and resequencer.message_id_of(rule),
+                'message_id': rule.message_id and resequencer.message_id_of(rule), 'content': rule.content,
             }.items() if sql %}
             {{ sql }} as {{ name }},
             {%- endfor %}
@@ -43,6 +43,9 @@
         select
             *,
             {{ resequencer.number_of(rule, 'given_number') | indent(4) }} as number,
+            {%- if rule.mixes_keys %}
+            {{ resequencer.is_time_key('given_number', types.get(rule.number)) }} as is_time_key,
+            {%- endif %}
             {%- if rule.is_last %}
             {{ resequencer.exact_boolean('given_flag', types.get(rule.is_last)) }} as is_last,
             {%- endif %}
@@ -86,8 +89,8 @@
 {% macro optional_columns(rule) -%}
     {#- The columns of `_valid_rows` that only some calls have. -#}
     {%- set names = [] -%}
-    {%- for name in ['tiebreak', 'message_id', 'is_last', 'total'] if rule[name] -%}{%- do names.append(name) -%}{%- endfor -%}
-    {%- do return(names) -%}
+    {%- for name in ['tiebreak', 'message_id', 'content', 'is_last', 'total'] if rule[name] -%}{%- do names.append(name) -%}{%- endfor -%}
+    {%- do return(names + (['is_time_key'] if rule.mixes_keys else [])) -%}
 {%- endmacro %}
 
 {% macro fault_of_row(rule) -%}

@@ -8,16 +8,22 @@
     {%- if not can_check(relation, expressions) -%}
         {%- do return(false) -%}
     {%- endif -%}
-    {%- set checked = dict(rule, clock={}, tiebreak=[], message_id=[], end=none) -%}
+    {%- set checked = dict(rule, clock={}, tiebreak=[], message_id=[], content=none, end=none) -%}
     {%- set faults -%}
         with {{ resequencer.input_rows(relation, checked, 'null') }}
         {{ resequencer.typed_rows(checked) }}
-        _faults as (select given_number, {{ resequencer.fault_of_row(rule) }} as fault from _typed_rows)
+        _faults as (select given_number, number, {{ resequencer.fault_of_row(rule) }} as fault from _typed_rows)
     {%- endset -%}
     {%- set first = run_query(faults ~ ' select ' ~ resequencer._advice(rule) ~ ' from _faults limit 20').rows | map(attribute=0) | list -%}
     {%- if first and none not in first and not run_query(faults ~ ' select 1 from _faults where fault is null limit 1').rows -%}
         {%- if stops -%}{%- do exceptions.raise_compiler_error(first[0]) -%}{%- endif -%}
         {%- do resequencer.warn_of_input(first[0]) -%}
+    {%- endif -%}
+    {#- Any other model stops in its own query. -#}
+    {%- if rule.assumes_start and config.get('materialized') == 'view' -%}
+        {%- for _ in run_query(faults ~ ' select 1 from _faults where number = 0 and fault is null limit 1').rows -%}
+            {%- do exceptions.raise_compiler_error(resequencer.zero_error()) -%}
+        {%- endfor -%}
     {%- endif -%}
     {%- do return(true) -%}
 {%- endmacro %}
@@ -64,9 +70,8 @@
     }) if rule.is_sorted -%}
     'No row of the input is valid. Fix: ' || case
                 {%- for condition, fix in fixes.items() if fix %}
-                {#- An apostrophe would need a backslash, which dbt-glue removes. #}
                 when {{ condition }}
-                    then concat_ws(char(39), {{ resequencer.text_literals(fix.split("'")) }})
+                    then {{ resequencer.plain_text(fix) }}
                 {%- endfor %}
             end
 {%- endmacro %}

@@ -10,7 +10,7 @@
         A `feed` tells the state tables how to read one kind of input. debezium_feed returns the same entries.
           relation, arguments   the input, and the call's arguments as they apply to the unread rows
           hashed                the texts of the stored hashes (stored_format.sql)
-          check_input           a macro that stops at mistakes in the input, or warns of them
+          check_input           a macro that stops at sure mistakes in the input, and warns of likely ones
           input_types           a macro that gives the types of SQL over an unread row, as far as they can be looked up
           unread_rows           a macro that gives the rest of a `from` clause, with the rows that a run reads
           follows_all_loads     whether the cursor passes the loads that have no row for this model, also with a smaller lookback
@@ -20,6 +20,7 @@
           sort_key              its order values. All copies of a change have the same ones
           origin                the values in which its copies may differ
           loaded_at             its load, or none
+          first_order           the order value that a delete must have, or none
           checksum              a hash of it. None means a hash of its order values and its payload
           diagnostics           further columns of the result, as {name: SQL}
           scope                 the name of its table, or null if there is only one table
@@ -28,6 +29,7 @@
 
         SQL over versions:
           order_values          each part of order_by, as {SQL over the input: the field of the sort key}
+          final_order_values    the same after in_final_order
           commit_order          a macro that gives a value by which a skipped change is known to be newer, for no_load_skipped
           origin_of_copies      one origin for all copies in the window `copies`
           in_final_order        a macro that gives each version the sort key that its key's other versions call for
@@ -52,6 +54,7 @@
         'sort_key': sort_key,
         'origin': 'boolean(null)',
         'loaded_at': arguments.loaded_at,
+        'first_order': arguments.order_by | first,
         'checksum': none,
         'diagnostics': {},
         'scope': 'string(null)',
@@ -59,6 +62,7 @@
         'sort_key_of_0_5': sort_key,
 
         'order_values': resequencer.fields_of_parts(arguments.order_by, 'sort_key'),
+        'final_order_values': resequencer.fields_of_parts(arguments.order_by, 'sort_key'),
         'commit_order': resequencer._as_it_is,
         'origin_of_copies': 'origin',
         'in_final_order': resequencer._as_it_is,

@@ -7,11 +7,11 @@
         {%- do resequencer.check_changes(rows, key, spec.order_by) -%}
     {%- endif -%}
     {%- if spec.deleted_when and resequencer.can_be_queried(feed.relation, expressions + [spec.deleted_when]) -%}
-        {%- do resequencer._warn_of_unordered_deletes(spec, feed.unread_rows(feed, previous_run)) -%}
+        {%- do resequencer._check_deletes(spec, feed.unread_rows(feed, previous_run)) -%}
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _warn_of_unordered_deletes(spec, rows) -%}
+{% macro _check_deletes(spec, rows) -%}
     {%- set is_null = {} -%}
     {%- for part in spec.order_by -%}{%- do is_null.update({part: 'isnull(' ~ part ~ ')'}) -%}{%- endfor -%}
     {%- set query -%}
@@ -26,15 +26,14 @@
         limit 1
     {%- endset -%}
     {%- for row in run_query(query).rows -%}
-        {%- do resequencer.warn_of_input(
-            'A delete has no value in ' ~ row[0] ~ ', so it counts as older than the changes that have one, and its key may stay live.'
-            ~ ' Fix: fill that value in the input, such as with the time of the load.'
-        ) -%}
+        {#- A further part matters only in a tie. -#}
+        {%- set report = exceptions.raise_compiler_error if row[0] == spec.order_by[0] else resequencer.warn_of_input -%}
+        {%- do report(resequencer._unordered_delete_error(row[0])) -%}
     {%- endfor -%}
 {%- endmacro %}
 
 {% macro check_changes(rows, key, order_by) -%}
-    {#- Stops at a null key, and warns of numbers that are ordered as text. Without text, Spark looks only for the nulls. -#}
+    {#- Stops at a null key, and at numbers that are ordered as text. Without text, Spark looks only for the nulls. -#}
     {%- if not order_by -%}{%- do return(none) -%}{%- endif -%}
     {%- set is_null, is_text, is_mixed = {}, [], {} -%}
     {%- for name in key -%}{%- do is_null.update({name: 'isnull(' ~ key[name] ~ ')'}) -%}{%- endfor -%}
@@ -72,10 +71,43 @@
         {%- do exceptions.raise_compiler_error(resequencer.null_key_error(name)) -%}
     {%- endfor -%}
     {%- for part in found.mixed_parts -%}
-        {%- do resequencer.warn_of_input(
-            part ~ " is text, so '9' counts as newer than '10'. Fix: write cast(" ~ part ~ ' as decimal(38,0)) in order_by.'
-        ) -%}
+        {%- do exceptions.raise_compiler_error(resequencer._text_order_error(part)) -%}
     {%- endfor -%}
+{%- endmacro %}
+
+{% macro checked_delete_flag(spec, feed) -%}
+    {#- SQL over an unread row. It repeats a check within the query, for the rows that no earlier query can see. -#}
+    {%- set is_deleted, order = 'coalesce(' ~ (spec.deleted_when or 'false') ~ ', false)', feed.first_order -%}
+    {%- if not (spec.deleted_when and order) -%}{%- do return(is_deleted) -%}{%- endif -%}
+    {{ is_deleted }}
+                and if(isnull({{ order }}), raise_error({{ resequencer.plain_text(resequencer._unordered_delete_error(order)) }}), true)
+{%- endmacro %}
+
+{% macro stop_at_text_order(feed) -%}
+    {#-
+        Branches of a `case` over a version and the window `in_order`. They see a stored '9' beside a new '10', which no sample does.
+        Spark drops the branches of other types while it plans. A view has no room for them, and no stored rows.
+    -#}
+    {%- set fields = feed.final_order_values.values() | list -%}
+    {%- for part, field in feed.final_order_values.items() if config.get('materialized') != 'view' %}
+                {%- set text, next = 'string(' ~ field ~ ')', 'string(lead(' ~ field ~ ') over in_order)' %}
+                when startswith(typeof({{ field }}), 'string')
+                    {%- for earlier in fields[:loop.index0] %} and {{ earlier }} <=> lead({{ earlier }}) over in_order{% endfor %}
+                    and length({{ text }}) > length({{ next }})
+                    and string(binary({{ text }} || {{ next }})) rlike '^[1-9][0-9]*$'
+                    then raise_error({{ resequencer.plain_text(resequencer._text_order_error(part)) }})
+    {%- endfor %}
+{%- endmacro %}
+
+{% macro _unordered_delete_error(part) -%}
+    {%- do return(
+        'A delete has no value in ' ~ part ~ ', so it counts as older than the changes that have one, and its key may stay live.'
+        ~ ' Fix: fill that value in the input, such as with the time of the load.'
+    ) -%}
+{%- endmacro %}
+
+{% macro _text_order_error(part) -%}
+    {{ part }} is text, so 9 counts as newer than 10. Fix: write cast({{ part }} as decimal(38,0)) in order_by.
 {%- endmacro %}
 
 {% macro null_key_error(name) -%}

@@ -49,12 +49,6 @@
     }) -%}
 {%- endmacro %}
 
-{% macro stored_column(name, types) -%}
-    {#- SQL for a column of the model, or null if the model lacks it. -#}
-    {%- if name | lower not in types | map('lower') | list -%}{%- do return('null') -%}{%- endif -%}
-    {%- do return(resequencer.quoted_name(name)) -%}
-{%- endmacro %}
-
 {% macro changed_arguments_error() -%}
     {%- do return(
         model.name ~ ' was built with other arguments. Fix: restore them, or run this model once with --full-refresh.'

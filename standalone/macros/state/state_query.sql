@@ -65,7 +65,7 @@
         select * from {{ resequencer.lateral_before_spark_4(resequencer.states_of_versions(
             '_distinct_versions', spec.truncated_when and '_truncates', spec,
             is_ended=resequencer.is_ended_by_truncate(feed), has_unreliable_times=feed.has_unreliable_times,
-            passes_truncates='bucket <= last_bucket'
+            passes_truncates='bucket <= last_bucket', stops=resequencer.stop_at_text_order(feed)
         )) }}
 
     ){{ ', _result as (' if guard }}

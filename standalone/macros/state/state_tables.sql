@@ -28,6 +28,7 @@
     {%- else -%}
         {%- set feed = resequencer.feed_of(relation, arguments) -%}
         {%- do resequencer.configure_store(store, feed.arguments.key + version) -%}
+        {%- do resequencer.refuse_whole_rebuilds('key') if (store or arguments.loaded_at) and not resequencer.is_incremental_model() -%}
         {{- resequencer._state_of_feed(feed) -}}
     {%- endif -%}
 {%- endmacro %}

@@ -20,7 +20,7 @@
             {%- endif %}
             {{ feed.sort_key }} as sort_key,
             {{ payload }} as payload,
-            coalesce({{ spec.deleted_when or 'false' }}, false) as is_deleted,
+            {{ resequencer.checked_delete_flag(spec, feed) }} as is_deleted,
             {{ is_truncate }} as is_truncate,
             {{ feed.truncate_sort_key }} as truncate_sort_key,
             {{ feed.scope }} as scope,

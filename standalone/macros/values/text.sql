@@ -8,6 +8,12 @@
     {%- do return("'" ~ (escaped.replace('/*', '/\\*') if target.type == 'fabricspark' else escaped) ~ "'") -%}
 {%- endmacro %}
 
+{% macro plain_text(text) -%}
+    {#- Like sql_text, but an apostrophe needs no backslash, which dbt-glue would remove. -#}
+    {%- set literals = resequencer.text_literals(text.split("'")) -%}
+    {%- do return('concat_ws(char(39), ' ~ literals ~ ')' if "'" in text else literals) -%}
+{%- endmacro %}
+
 {% macro text_literals(texts) -%}
     {% for text in texts %}{{ resequencer.sql_text(text) }}{{ ', ' if not loop.last }}{% endfor %}
 {%- endmacro %}
@@ -72,4 +78,8 @@
     {#- Microseconds since 1970 for a message. -#}
     {%- if us is none -%}{%- do return('an unknown time') -%}{%- endif -%}
     {%- do return((modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=us)) ~ ' UTC') -%}
+{%- endmacro %}
+
+{% macro counted(count, one, several) -%}
+    {%- do return('{:,} {}'.format(count, one if count == 1 else several)) -%}
 {%- endmacro %}

@@ -148,6 +148,11 @@ def model_arrivals(
     row_key = prefix + "_row_key" if _has(verdicts, prefix + "_row_key") else "_row_key"
     is_late = reason.eqNullSafe("late")
     has_arrived = ~reason.eqNullSafe("after_clock") & ((verdict != "failure") | (reason == "last_conflict"))
+    if _has(verdicts, prefix + "_sort_key"):
+        # A time key in the future has no timer yet, so it has overtaken no row.
+        is_time = sf.col(prefix + "_sort_key").cast("string").rlike("[0-9][-/:]")
+        clock_us = sf.get_json_object(facts, "$.clock_us").cast("bigint")
+        has_arrived &= ~((verdict == "pending") & is_time & (number > clock_us))
     rows = verdicts.where(has_arrived).select(
         _sequence_id(sequence).alias("sequence_id"),
         number.alias("number"),

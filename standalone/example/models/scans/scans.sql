@@ -1,7 +1,6 @@
 -- This view plays an input that expires: it has only one load at a time. `--vars '{load: 2}'` lands the second.
 {{ config(materialized='view') }}
 select
-    load_id,
     parcel,
     scan,
     is_delivery,

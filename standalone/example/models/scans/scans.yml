@@ -1,7 +1,7 @@
 models:
   - name: ordered_scans
     description: Each scan with its final verdict.
-    config: {meta: {print_by: "parcel, load_id, scan", print_columns: [load_id, parcel, scan, verdict, reason, release_position, settled_run]}}
+    config: {meta: {print_by: "parcel, received_at, scan", print_columns: [parcel, scan, received_at, verdict, reason, release_position, settled_run]}}
     columns:
       - {name: verdict, description: "{{ doc('resequence__verdict') }}"}
       - {name: reason, description: "{{ doc('resequence__reason') }}"}

@@ -1,0 +1,96 @@
+"""A run that is sure of a wrong result stops before it writes."""
+
+from tests.support.user_project import FILE_FORMAT, call, final_config
+
+ORDER = {"sequence": "id", "number": "n", "arrived_at": "timestamp_seconds(second)"}
+STATE = {"key": "id", "order_by": "lsn", "deleted_when": "op = 'D'"}
+TABLE = "{{ config(materialized='table', file_format='parquet') }}"
+
+
+def assert_stopped(user, wanted):
+    errors = user.errors("run")
+    assert {name: wanted.get(name, "?") in error or error for name, error in errors.items()} == dict.fromkeys(
+        wanted, True
+    )
+
+
+def test_a_call_with_two_meanings_stops_and_an_incremental_one_stores_nothing(user):
+    table = user.append("events", "id int, n int, second int", [(1, 0, 1), (1, 1, 2)])
+    user.models(
+        final=call("resequence", table, **ORDER, store=FILE_FORMAT),
+        view=call("resequence", table, **ORDER),
+        gaps=TABLE + call("missing_numbers", table, **ORDER),
+        from_one=call("resequence", table, **ORDER, start=1),
+        verdicts=call("resequence", table, **ORDER, start=0, loaded_at="second"),
+        keys=TABLE + call("latest_state", table, key="id", order_by="n", loaded_at="second"),
+    )
+    assert_stopped(
+        user,
+        dict.fromkeys(["final", "view", "gaps"], "the call has no start. Fix: give start=0")
+        | dict.fromkeys(["verdicts", "keys"], "has store or loaded_at, but is materialized as"),
+    )
+    assert user.rows("select reason from {s}.from_one order by n") == [("before_start",), (None,)]
+
+
+def test_incremental_state_tables_stop_at_changes_that_they_cannot_order(user):
+    def land(table, *rows):
+        return user.replace(table, "id int, lsn string, op string", rows)
+
+    cte = f"with own as (table {user.schema}.deletes) "
+    user.models(
+        numbers=call("latest_state", land("texts", (1, "9", "I")), **STATE, store=FILE_FORMAT),
+        padded=call("state_history", land("zeros", (1, "009", "I")), **STATE, store=FILE_FORMAT),
+        deleted=call("latest_state", land("deletes", (1, "1", "I")), **STATE),
+        deleted_in_cte=cte + call("latest_state", "'own'", **STATE, store=FILE_FORMAT),
+    )
+    user.dbt("run")
+    # No single load has numbers of two lengths.
+    land("texts", (1, "10", "U"))
+    land("zeros", (1, "10", "U"))
+    land("deletes", (1, None, "D"))
+    assert_stopped(
+        user,
+        {"numbers": "lsn is text, so 9 counts as newer than 10"}
+        | dict.fromkeys(["deleted", "deleted_in_cte"], "A delete has no value in lsn"),
+    )
+
+
+def test_an_incremental_model_survives_a_retyped_load_and_checks_each_type(user, session_settings):
+    def land(load="load", qty="qty", price="price", up_to=2):
+        user.models(
+            events=f"select id, n, n as second, {load} as load, {qty} as qty, {price} as price from {user.schema}.landed where n <= {up_to}",
+            numbered=f"select id, n, n as second, {'string' if load == 'load' else 'int'}(n) as load from {user.schema}.landed where n <= {up_to}",
+        )
+
+    rows = [(1, n, f"2026-03-02T1{n}:00:00Z", 5, 2) for n in range(1, 6)]
+    user.append("landed", "id int, n int, load string, qty int, price int", rows)
+    hook = '{{ config(post_hook="{{ resequencer.print_run_counts() }}") }}'
+    arguments = ORDER | {"loaded_at": "load"}
+    user.models(
+        of_times=call("resequence", "ref('events')", **arguments, store=FILE_FORMAT),
+        of_numbers=call("resequence", "ref('numbered')", **arguments, store=FILE_FORMAT),
+        listed=final_config()
+        + hook
+        + "select * except (price), price from ("
+        + call("resequence", "ref('events')", **arguments)
+        + ")",
+    )
+    land()
+    user.dbt("run")
+    session_settings({"spark.sql.session.timeZone": "UTC"})
+    for up_to in (3, 4):
+        land(load="timestamp(load)", up_to=up_to)
+        user.dbt("run", "--exclude", "listed")
+    for name in ("of_times", "of_numbers"):
+        assert user.rows(f"select n, release_position from {{s}}.{name} order by n") == [
+            (n, n) for n in range(1, 5)
+        ]
+
+    land(price="price + 0.0049", up_to=5)
+    assert_stopped(user, dict.fromkeys(["of_times", "listed"], "would change the value 2.0049"))
+    session_settings({"spark.sql.storeAssignmentPolicy": "LEGACY"} if FILE_FORMAT == "delta" else {})
+    land(qty="qty + 4294967296L", up_to=5)
+    assert_stopped(user, dict.fromkeys(["of_times", "listed"], "would change the value 4294967301"))
+    session_settings({"spark.sql.session.timeZone": "Asia/Tokyo"})
+    land(load="timestamp(load)", up_to=5)
+    assert "The session's time zone would shift it" in user.refusal("run", "--select", "+of_times")
