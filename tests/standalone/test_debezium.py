@@ -174,9 +174,9 @@ def test_other_settings_of_the_connector_are_refused_or_leave_no_trace(user):
             "latest_state", debezium("'events'", "notes", "id", NOTES, connector=connector)
         )
 
-    user.models(plain=model({}), secret=model({"database.password": "hunter2"}))
+    user.models(plain=model({}), other=model({"database.hostname": "db"}))
     assert len({one.node.compiled_code for one in user.dbt("compile")}) == 1
-    user.models(secret=model({"transforms.unwrap.delete.handling.mode": "drop"}))
+    user.models(other=model({"transforms.unwrap.delete.handling.mode": "drop"}))
     assert "drops deletes" in user.refusal("parse")
 
 

@@ -30,36 +30,51 @@ def test_a_first_mistake_is_loud(user):
     def landed(name, *events):
         return user.append(name, "value string", [(one,) for one in events])
 
-    def model(events, table, columns=None):
-        return call("latest_state", debezium(events, table, "id", columns or {"id": "int"}))
+    def model(events, table, columns=None, **more):
+        return call("latest_state", debezium(events, table, "id", columns or {"id": "int"}), **more)
 
-    snapshot = (event("r", 1, **ROW, line=line) for line in range(3))
-    events = landed("events", *snapshot, event("u", {"lsn": 2, "table": "notes_1"}, **ROW, Line=1))
+    snapshot = [event("r", 1, **ROW, line=line) for line in range(3)]
+    of_partition = event("u", {"lsn": 2, "table": "notes_1"}, **ROW, Line=1)
+    events, single = landed("events", *snapshot, of_partition), landed("single", snapshot[0], of_partition)
+    flat = landed("unwrapped", '{"id": 1, "__lsn": 1, "__table": "notes_1"}')
     user.models(
-        wrong=model(events, "notes", WRONG),
+        shared_key=model(events, "notes"),
+        guesses=model(single, "notes", {"id": "int", "photo": "bytea"}),
+        **{
+            name: model(single, "notes", {"id": "int", name: WRONG[name]})
+            for name in ("total", "seen", "Line")
+        },
         no_match=model(events, "topic.shop.notes"),
         wide=model(landed("nothing"), "notes", WIDE),
-        flat=model(landed("unwrapped", '{"id": 1, "__lsn": 1, "__table": "notes_1"}'), "notes*"),
+        flat=model(flat, "notes*"),
+        only_inserts=model(flat, "notes*", deleted_when="false"),
         mongodb=model(landed("documents", json.dumps({"source": {"collection": "a"}, "after": "{}"})), "a"),
     )
     errors = user.errors("run")
-    assert "MongoDB. Fix: use the recipe" in errors.pop("mongodb")
-    assert errors == {}
-    wanted = [
-        "wrong: notes has only a snapshot, and shop.notes_1 has its columns",
-        "wrong: Different rows of one snapshot share key",
-        'wrong: Most values of total cannot be read as numeric(12,2), such as "12.50"',
-        "wrong: All times of seen fall into early 1970",
-        "wrong: All values of photo look like hex",
-        "wrong: The column Line is in no event",
-        "Fix: give one of shop.notes, shop.notes_1.",
-        "flat: The flattened events carry no deletes",
-        "flat reads these tables: notes_1",
-    ]
-    assert [said for said in wanted if said not in "".join(user.log)] == []
-    assert len(user.log) == len(wanted)
+    wanted = {
+        "mongodb": "MongoDB. Fix: use the recipe",
+        "shared_key": "Different rows of one snapshot share key",
+        "total": 'Most values of total cannot be read as numeric(12,2), such as "12.50"',
+        "seen": "All times of seen fall into early 1970",
+        "Line": "The column Line is in no event",
+        "no_match": "Fix: give one of shop.notes, shop.notes_1,",
+        "flat": "The flattened events carry no deletes",
+    }
+    assert {name: wanted.get(name, "?") in error for name, error in errors.items()} == dict.fromkeys(
+        wanted, True
+    )
+    for said in [
+        "guesses: notes has only a snapshot, and shop.notes_1 has its columns",
+        "guesses: All values of photo look like hex",
+        "only_inserts reads these tables: notes_1",
+    ]:
+        assert said in "".join(user.log)
 
-    user.rows("create table {s}.stored using parquet as select * from {s}.wrong")
+    # No build checks a CTE, so that needs the data test.
+    (query,) = user.compiled(model("'own'", "notes", WRONG))
+    user.spark.sql(
+        f"create table {user.schema}.stored using parquet as with own as (table {user.schema}.events) {query}"
+    )
     tables = [
         {
             "name": name,
@@ -95,3 +110,31 @@ def test_the_manual_s_first_example(user, tmp_path, form):
         (1, "611.59", False),
         (2, None, True),
     ]
+
+
+@pytest.mark.parametrize(
+    "connector",
+    [{"config": {"database.password": "pw-123"}}, {"mongodb.connection.string": "mongodb://me:pw-123@db"}],
+)
+def test_a_secret_stops_the_parse(user, connector):
+    def model(settings):
+        return call("latest_state", debezium("'a.b'", "notes", "id", {"id": "int"}, connector=settings))
+
+    user.models(wrong=model(connector))
+    of_model = user.refusal("parse", "--write-json")
+    user.models(
+        wrong=model(
+            {"database.password": "${file:a:b}", "key.converter": "a", "database.url": "jdbc://db:1/a"}
+        )
+    )
+    arguments = {"input": "a.b", "loaded_at": "at", "debezium": {"connector": connector}}
+    tests = [{"resequencer.no_load_skipped": {"name": "skips", "arguments": arguments}}]
+    (user.root / "models/tests.yml").write_text(
+        json.dumps({"models": [{"name": "wrong", "data_tests": tests}]})
+    )
+    for error in (of_model, user.refusal("parse", "--write-json")):
+        assert "holds a secret" in error
+        assert "pw-123" not in error
+    assert not list(user.root.glob("target/*manifest*"))
+    (user.root / "models/tests.yml").unlink()
+    user.dbt("parse")

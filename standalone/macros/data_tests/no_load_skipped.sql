@@ -4,6 +4,7 @@
 -#}
 {% test no_load_skipped(model, input, loaded_at, key=none, order_by=none, columns=none, truncated_when=none, debezium=none) %}
 
+{%- do resequencer.refuse_secrets(debezium) %}
 {#- While dbt parses a test, it lacks the macros that a feed refers to. #}
 {%- if not execute %}{% do return('') %}{% endif %}
 {%- set is_history = flags.WHICH in ['test', 'build'] and 'version_number' in resequencer.types_of_columns(model) %}

@@ -1,8 +1,8 @@
 {% macro connector_settings(connector, columns) -%}
     {#-
         The `settings` that decide how values are read, under the connector's own names. `connector.class` is the database's name here.
-        No other key or value leaves this macro, because it may be a credential.
     -#}
+    {%- do resequencer.refuse_secrets(connector) -%}
     {%- set given, settings = resequencer._given_settings(connector), {} -%}
     {#- The first choice is the default. -#}
     {%- for name, choices in {
@@ -27,6 +27,23 @@
 
     {%- do resequencer._refuse_connector_settings(given, columns.values() | join(' ') | lower) -%}
     {%- do return(settings) -%}
+{%- endmacro %}
+
+{% macro refuse_secrets(connector) -%}
+    {#- This stops the parse, and so dbt writes no manifest. A reference such as ${file:…} is no secret. The error shows no value. -#}
+    {%- set names = 'passw|pwd|passphrase|secret|token|credential|jaas|user[.]info|(api|access|private|account|keystore|sas)[._-]?key$' -%}
+    {%- set in_value = '://[^/@]*:[^/@$][^/@]*@|/[^/@$][^/@]*@//|(passw\\w*|pwd|secret|token|key|sig)=[^$;&]' -%}
+    {%- for name, value in (connector.items() if connector is mapping else []) -%}
+        {%- set text = '' if value is mapping or value is none else value | string | trim | lower -%}
+        {%- set is_named = modules.re.search(names, name | string | lower) and not modules.re.fullmatch('|[$][{].*[}]', text) -%}
+        {%- if is_named or modules.re.search(in_value, text) -%}
+            {%- do exceptions.raise_compiler_error(
+                "The connector's setting " ~ name ~ ' holds a secret, which dbt would publish in its manifest and its site.'
+                ~ ' Fix: remove that setting from the argument connector, which does not need it.'
+            ) -%}
+        {%- endif -%}
+        {%- do resequencer.refuse_secrets(value) -%}
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro _given_settings(connector) -%}

@@ -1,11 +1,11 @@
 {% macro check_debezium_input(spec, feed, previous_run) -%}
     {%- if resequencer.can_check_input(feed.relation, [feed.events.value] + feed.events.order_by) -%}
         {%- do resequencer.check_changes(feed.relation ~ ' where true', {}, feed.events.order_by) -%}
-        {%- do resequencer._warn_of_first_mistakes(feed.events) -%}
+        {%- do resequencer._check_sample(feed.events, feed.has_own_deletes) -%}
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _warn_of_first_mistakes(events) -%}
+{% macro _check_sample(events, has_own_deletes) -%}
     {#- Decodes a sample of the table's events before the model is created. Only a suspicion or a wildcard causes a further query. -#}
     {%- set sample = resequencer._sample_of_events(events) -%}
     {%- if sample.get('fault') -%}
@@ -15,8 +15,9 @@
     {%- if not sample.event_count -%}
         {%- set others = resequencer._tables_of_events(dict(events, tables=[]), 'limit 10000') -%}
         {%- if others -%}
-            {%- do resequencer.warn_of_input(
-                'No event matches table=' ~ events.tables ~ '. Fix: give one of ' ~ others[:20] | join(', ') ~ '.'
+            {%- do exceptions.raise_compiler_error(
+                'No event matches table=' ~ events.tables ~ '. Fix: give one of ' ~ others[:20] | join(', ')
+                ~ ', or build the model once its table has an event.'
             ) -%}
         {%- endif -%}
     {%- elif events.tables and not sample.names_table -%}
@@ -37,19 +38,20 @@
     {%- if 'offset' in events.order_by[:1] | join | lower and (events.tables[1:] or '*' in events.tables | join) -%}
         {%- do resequencer.warn_of_input('Offsets do not order the changes of several topics. Fix: begin order_by with a time.') -%}
     {%- endif -%}
-    {%- if sample.get('lacks_deletes') -%}
-        {%- do resequencer.warn_of_input(
+    {%- if sample.get('lacks_deletes') and not has_own_deletes -%}
+        {%- do exceptions.raise_compiler_error(
             "The flattened events carry no deletes, so deleted rows stay."
             ~ " Fix: set the transform's delete.tombstone.handling.mode to rewrite."
+            ~ " If the table never loses a row, give deleted_when='false'."
         ) -%}
     {%- endif -%}
     {%- if sample.get('shares_key') -%}
-        {%- do resequencer.warn_of_input(
+        {%- do exceptions.raise_compiler_error(
             'Different rows of one snapshot share key=' ~ events.key ~ '. Fix: give all columns of the primary key.'
         ) -%}
     {%- endif -%}
     {%- for column in events.columns if sample.get('fields') -%}
-        {%- do resequencer._warn_of_column(column, sample.columns[loop.index0], sample.fields, events) -%}
+        {%- do resequencer._check_column_sample(column, sample.columns[loop.index0], sample.fields, events) -%}
     {%- endfor -%}
 {%- endmacro %}
 
@@ -94,20 +96,24 @@
         {%- elif column.kind == 'time' and not column.is_array -%}
         max({{ value }}) between '00:00:00.000001' and '00:01:26.4' and max(contains({{ value }}, '.'))
         {%- else %}false{% endif %} as is_too_early,
+        {% if column.kind == 'timestamp' and not column.is_array -%}
+        max(unix_micros({{ value }}) % 1000000 <> 0)
+        {%- else %}false{% endif %} as has_fraction,
         {% if column.kind == 'binary' -%}
         min({{ text }} rlike '^[0-9a-f]*$') and sum(length({{ text }})) >= 8
         {%- else %}false{% endif %} as is_hex
     )
 {%- endmacro %}
 
-{% macro _warn_of_column(column, found, fields, events) -%}
+{% macro _check_column_sample(column, found, fields, events) -%}
     {%- set name, type = column.name, events.types[column.name] -%}
     {%- if name not in fields -%}
         {#- The column may have been added after the sample. -#}
         {%- if not resequencer._tables_of_events(events, 'where map_contains_key(_fields, ' ~ resequencer.sql_text(name) ~ ') limit 1') -%}
             {%- set others = fields | reject('in', events.types) | list -%}
-            {%- do resequencer.warn_of_input(
-                'The column ' ~ name ~ ' is in no event. Fix: check its spelling and case. The events also have ' ~ others[:20] ~ '.'
+            {%- do exceptions.raise_compiler_error(
+                'The column ' ~ name ~ ' is in no event. Fix: check its spelling and case, or declare it once an event has it.'
+                ~ ' The events also have ' ~ others[:20] ~ '.'
             ) -%}
         {%- endif -%}
     {%- elif found.is_unreadable -%}
@@ -115,13 +121,14 @@
             'decimal': 'decimal.handling.mode', 'binary': 'binary.handling.mode',
             'time': 'connector.class', 'timestamp': 'time.precision.mode',
         } -%}
-        {%- do resequencer.warn_of_input(
+        {%- do exceptions.raise_compiler_error(
             'Most values of ' ~ name ~ ' cannot be read as ' ~ type ~ ', such as ' ~ found.example[1:-1]
             ~ ". Fix: give the database's exact type"
             ~ (', or pass ' ~ setting[column.kind] ~ ' in connector.' if column.kind in setting else '.')
         ) -%}
     {%- elif found.get('is_too_early') -%}
-        {%- do resequencer.warn_of_input(
+        {#- Real times of early 1970 are placeholders, and have no fraction of a second. -#}
+        {%- do (exceptions.raise_compiler_error if found.get('has_fraction') else resequencer.warn_of_input)(
             'All times of ' ~ name ~ ' fall into ' ~ ('early 1970' if column.kind == 'timestamp' else 'the first two minutes of the day')
             ~ ". Fix: give the database's exact type, such as " ~ column.kind ~ '(3),'
             ~ " or pass connector={'time.precision.mode': 'connect'}."
