@@ -63,11 +63,41 @@ def test_a_refresh_of_incremental_final_verdicts_stops_keeps_or_drops(user):
     assert len(user.rows("select * from {s}.ordered")) == 3
 
 
+@pytest.mark.skipif(FILE_FORMAT != "delta", reason="Only Delta can keep expired rows")
+def test_an_incremental_refresh_keeps_each_expired_row_once_although_columns_are_new(user):
+    def model(**more):
+        arguments = {
+            "sequence": "id",
+            "sort_key": "n",
+            "arrived_at": "timestamp_seconds(n)",
+            "bake_time": "1s",
+        }
+        user.models(ordered=call("resequence", f"'{user.schema}.events'", **arguments | more, store="delta"))
+
+    user.replace("events", "id int, n int, body string", [(1, 1, "a"), (1, 2, "b"), (1, 2, "c"), (1, 2, "d")])
+    model()
+    user.dbt("run")
+    user.replace("events", "id int, n int, body string, boot int, load int", [(1, 2, "c", 1, 7)])
+    model(loaded_at="load")
+    assert "names the column load, which ordered has not stored yet" in user.refusal("run")
+    model(loaded_at="load", sequence=["id", "boot"])
+    assert "as with coalesce(boot_id, 0)" in user.refusal(*refresh("keep"))
+    model(loaded_at="load", sequence=["id", "coalesce(boot, 0)"])
+    user.dbt(*refresh("keep"))
+    assert user.rows("select body from {s}.ordered where verdict <> 'failure' order by 1") == [
+        (one,) for one in "abcd"
+    ]
+
+
 @pytest.mark.parametrize("has_cte", [False, pytest.param(True, marks=pytest.mark.long(part="standalone"))])
 def test_a_refresh_of_incremental_state_tables_needs_their_versions(user, has_cte):
     def land(rows):
         user.replace("changes", COLUMNS, rows)
-        user.replace("events", "value string", [(event("u", row[3], id=row[0], n=row[2]),) for row in rows])
+        user.replace(
+            "events",
+            "value string",
+            [(event("u", row[3], id=row[0], n=row[2]),) for row in rows] + [(event("t", 35),)],
+        )
 
     def models(**more):
         events = debezium(

@@ -2,69 +2,97 @@
     {#- The `rows` that a run reads, and the `guard` of check_refresh. A full refresh may add the expired rows to the input. -#}
     {%- set types = resequencer.types_of_replaced_table() -%}
     {%- set names = resequencer.verdict_names(rule.prefix, is_sorted=true) -%}
-    {#- A call without final verdicts may pass on the columns of such a model, but not with its own prefix. -#}
-    {%- set has_verdicts = modules.re.search('settled_run\\b', types | join(' ')) if rule.loaded_at else names.settled_run in types -%}
+    {#- A call without final verdicts may pass on the columns of such a model, but they stand before its own. -#}
+    {%- set own = (types | list)[(types | list).index(names.verdict):] if names.verdict in types else [] -%}
+    {%- set has_verdicts = modules.re.search('settled_run\\b', types | join(' ')) if rule.loaded_at else names.last_run in own -%}
     {%- if not has_verdicts -%}{%- do return({'rows': relation, 'guard': none}) -%}{%- endif -%}
 
-    {%- set expired = resequencer._expired_rows(relation, rule, resequencer.known_columns(relation), types) -%}
-    {%- set can_keep = rule.loaded_at and names.last_run in types and resequencer.can_read_replaced_table() -%}
+    {%- set identity = resequencer._identity_of_stored_rows(rule, resequencer.known_columns(relation), types) -%}
+    {%- set can_keep = identity and rule.loaded_at and names.last_run in types and resequencer.can_read_replaced_table() -%}
     {%- if can_keep and resequencer.expired_rows_choice() == 'keep' and not resequencer.is_partial_run() -%}
-        {%- do return({'rows': resequencer._with_expired_rows(relation, rule, names, types, expired), 'guard': none}) -%}
+        {%- do return({'rows': resequencer._with_expired_rows(relation, rule, names, types, identity), 'guard': none}) -%}
     {%- endif -%}
     {%- set arguments = rule.sequence + rule.message_id + [rule.number, rule.arrived_at, rule.loaded_at] -%}
-    {%- set can_ask = resequencer.can_be_queried(relation, arguments) -%}
-    {%- do return({'rows': relation, 'guard': resequencer.check_refresh('select count(*) from (' ~ expired ~ ')', can_ask, can_keep)}) -%}
+    {%- set count = resequencer._count_of_expired_rows(relation, identity) if identity else 'select count(*) from ' ~ this -%}
+    {%- set guard = resequencer.check_refresh(count, resequencer.can_be_queried(relation, arguments), can_keep) -%}
+    {%- do return({'rows': relation, 'guard': guard}) -%}
 {%- endmacro %}
 
-{% macro _expired_rows(relation, rule, columns, types) -%}
+{% macro _identity_of_stored_rows(rule, columns, types) -%}
     {#-
-        The query of the stored rows that the input lacks. A row is known by its sequence, its number, its id and its load, as in a run.
-        Its other values may have been edited. An argument does not count if it needs a column that the model has never stored.
+        A row is known by its sequence, its number, its id and its load, as in a run. Its other values may have been edited.
+        An argument does not count if it needs a column that the model has never stored. The arrival then stands in for the load.
+        Without both, a new row could be taken for an expired one, and the list is empty.
     -#}
-    {%- set arguments = rule.sequence + rule.message_id + [rule.number, rule.loaded_at or rule.arrived_at] -%}
-    {%- set unstored = [] -%}
+    {%- set arguments = (rule.sequence + rule.message_id + [rule.number, rule.loaded_at, rule.arrived_at]) | select | list -%}
+    {%- set unstored, usable = [], [] -%}
     {%- for name in columns or arguments | map('trim', '`') if resequencer.stored_column(name, types) == 'null' -%}
         {%- do unstored.append(name) if columns or modules.re.fullmatch('[A-Za-z_]\\w*', name) -%}
     {%- endfor -%}
-    {%- set identity = [] -%}
-    {%- for sql in arguments -%}
-        {%- if resequencer.columns_not_named_in(unstored, [sql]) == unstored and '_metadata.' not in sql -%}
-            {%- set as_number = resequencer.number_of(dict(rule, types={}), sql) -%}
-            {%- do identity.append(resequencer.load_number(sql) if loop.last else as_number if loop.revindex == 2 else sql) -%}
-        {%- elif loop.last -%}
-            {#- Without a load, a new row could be taken for an expired one. -#}
-            {%- do return('select * from ' ~ this) -%}
-        {%- endif -%}
+    {%- for sql in arguments if resequencer.columns_not_named_in(unstored, [sql]) == unstored and '_metadata.' not in sql -%}
+        {%- do usable.append(sql) -%}
     {%- endfor -%}
 
-        select stored.*
-        from (
-            select
-                *,
-                {%- for sql in identity %}
-                {{ sql }} as _stored_{{ loop.index }},
-                {%- endfor %}
-                row_number() over (partition by {{ identity | join(', ') }} order by 1) as _copy
-            from {{ this }}
-        ) as stored
-        left join (
-            select {% for sql in identity %}{{ sql }} as _input_{{ loop.index }}, {% endfor %}count(*) as _copies
-            from {{ relation }}
-            group by {{ range(1, identity | length + 1) | join(', ') }}
-        ) on {% for sql in identity %}{{ ' and ' if not loop.first }}_stored_{{ loop.index }} <=> _input_{{ loop.index }}{% endfor %}
-        where _copy > coalesce(_copies, 0)
+    {%- set identity = (rule.sequence + rule.message_id) | select('in', usable) | list -%}
+    {%- do identity.append(resequencer.number_of(dict(rule, types={}), rule.number)) if rule.number in usable -%}
+    {%- for load in [rule.loaded_at, rule.arrived_at] if load in usable -%}
+        {%- do return(identity + [resequencer.load_number(load)]) -%}
+    {%- endfor -%}
+    {%- do return([]) -%}
 {%- endmacro %}
 
-{% macro _with_expired_rows(relation, rule, names, types, expired) -%}
-    {#- The input and the expired rows as one relation. Their columns must fit together as in a later run. -#}
+{% macro _count_of_expired_rows(relation, identity) -%}
+    select coalesce(sum(surplus), 0)
+    from (
+        select greatest(sum(_sign), 0) as surplus
+        from (
+            select -1 as _sign, {{ resequencer._numbered(identity) }} from {{ relation }}
+            union all
+            select 1, {{ resequencer._numbered(identity) }} from {{ this }}
+        )
+        group by _key_{{ range(1, identity | length + 1) | join(', _key_') }}
+    )
+{%- endmacro %}
+
+{% macro _numbered(identity) -%}
+    {% for sql in identity %}{{ sql }} as _key_{{ loop.index }}{{ ', ' if not loop.last }}{% endfor %}
+{%- endmacro %}
+
+{% macro _with_expired_rows(relation, rule, names, types, identity) -%}
+    {#-
+        The input and the expired rows as one relation. Their columns must fit together as in a later run.
+        Among the stored rows with one identity, those have expired whose values the input lacks.
+    -#}
     {%- set schema = resequencer.input_schema(relation, rule, names, types) -%}
     {%- set stops = resequencer.stop_at_changed_input(schema) | trim -%}
+    {%- set same = 'partition by _key_' ~ range(1, identity | length + 1) | join(', _key_') -%}
+    {%- set stored = [] -%}
+    {%- for name in schema.names if resequencer.stored_type(name, types) -%}
+        {%- do stored.append('_row.' ~ resequencer.quoted_name(name)) -%}
+    {%- endfor -%}
+    {%- set error = 'A stored row would fail, because a new column of sequence, number or arrived_at is null in it.'
+        ~ ' Fix: give such rows a value in the argument, as with coalesce(boot_id, 0).' -%}
     (
-        select _row.*
-        from (
-            select {{ schema.input_row }} as _row from {{ relation }}{% if stops %} where case {{ stops }} else true end{% endif %}
+        with _both as (
+            select -1 as _sign, false as _was_valid, {{ resequencer._numbered(identity) }}, {{ schema.input_row }} as _row
+            from {{ relation }}{% if stops %} where case {{ stops }} else true end{% endif %}
             union all
-            select {{ schema.stored_row }} from ({{ expired }})
+            select 1, {{ names.verdict }} <> 'failure', {{ resequencer._numbered(identity) }}, {{ schema.stored_row }} from {{ this }}
+        ),
+        _unmatched as (
+            select *, sum(_sign) over ({{ same }}, xxhash64(string(struct({{ stored | join(', ') }})))
+                order by _sign rows unbounded preceding) > 0 as _is_unmatched
+            from _both
+        ),
+        _counted_rows as (
+            select *, sum(_sign) over ({{ same }} order by _sign, _is_unmatched rows unbounded preceding) > 0 as _has_expired
+            from _unmatched
         )
+        select {{ resequencer.named_columns(schema.names).values() | join(', ') }}
+        from (select _row.*, _was_valid and _has_expired as _was_valid from _counted_rows where _sign < 0 or _has_expired)
+        where case
+            when not _was_valid or not ({{ resequencer.lacks_sequence(rule.sequence + [rule.number, rule.arrived_at]) }}) then true
+            else raise_error('{{ error }}')
+        end
     )
 {%- endmacro %}

@@ -33,6 +33,7 @@
         Stops the replacement of a table if the input lacks stored rows. `count_query` gives their number, and `can_ask` says whether
         it can run on its own. If only the model's query can make the check, this returns the guard for union_with_guard.
     -#}
+    {%- set can_ask = can_ask and not (takes_guard and resequencer.has_pre_hook()) -%}
     {%- set loses = 'Rebuilding ' ~ model.name ~ ' would lose stored rows' -%}
     {%- set drop = " To accept the loss, add --vars '{resequencer__expired_rows: drop}'." -%}
     {%- set ways = ' Fix: ' ~ ('run it without --full-refresh' if resequencer.is_incremental_model() else 'keep the model incremental')
@@ -43,7 +44,7 @@
     {%- if resequencer.is_partial_run() -%}
         {%- set count, error = 'select count(*) from ' ~ this, loses ~ ', because --empty or --sample hides the input. It has ' -%}
         {%- set ways = ' Fix: leave out that flag, or --full-refresh.' ~ drop -%}
-    {%- elif takes_guard and resequencer.can_read_replaced_table() and (resequencer.has_pre_hook() or not can_ask) -%}
+    {%- elif takes_guard and resequencer.can_read_replaced_table() and not can_ask -%}
         {%- set guard -%}
             select 1
             from ({{ count_query }}) as lacking (row_count)
@@ -57,8 +58,8 @@
         {%- set count, error = count_query, loses ~ ', because its input lacks ' -%}
     {%- else -%}
         {%- set count = 'select count(*) from ' ~ this -%}
-        {%- set error = loses ~ ' if its input lacks any, and no query can check a CTE first. It has ' -%}
-        {%- set ways = ' Fix: give a table or a view as the input.' ~ drop -%}
+        {%- set error = loses ~ ' if its input lacks any, and no query can check a CTE or the rows of a pre-hook first. It has ' -%}
+        {%- set ways = ' Fix: give a table or a view as the input, and no pre-hook.' ~ drop -%}
     {%- endif -%}
     {%- for found in run_query(count).rows[0] if found -%}
         {%- do exceptions.raise_compiler_error(error ~ '{:,} of them.'.format(found | int) ~ ways) -%}

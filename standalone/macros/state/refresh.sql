@@ -33,6 +33,7 @@
         {%- do key.append('string(row_key.' ~ resequencer.quoted_name(name) ~ ')') -%}
         {%- do stored_key.append('string(' ~ resequencer.quoted_name(name) ~ ')') -%}
     {%- endfor -%}
+    {%- set read = [identity, resequencer.version_keys().sort_key, resequencer.version_keys().payload_hash] | unique | join(':string,') -%}
     {%- set version = resequencer.with_stored_keys(resequencer.version_keys(), {
         'sort_key': 'sort_key', 'payload_hash': resequencer.payload_hash(spec, previous_run.ignored_columns),
     } if identity == resequencer.version_keys().payload_hash else {'sort_key': 'sort_key'}) -%}
@@ -47,7 +48,8 @@
                 select 1, array({{ stored_key | join(', ') }}), coalesce({{ resequencer.stored_column('_remembered', types) }}, '[{}]')
                 from {{ this }}
             )
-            lateral view explode(from_json(versions, 'array<struct<{{ identity }}:string>>')) remembered as one
+            -- A key that a truncate has ended remembers its last version twice.
+            lateral view explode(array_distinct(from_json(versions, 'array<struct<{{ read }}:string>>'))) remembered as one
             {%- if spec.track and identity != resequencer.version_keys().sort_key %}
             -- A version within a period leaves out a hash that it shares with the next one.
             where sign < 0 or one.{{ identity }} is not null or versions = '[{}]'
