@@ -1,0 +1,14 @@
+macros:
+  - name: erase
+    description: "Operation: removes one sequence of final verdicts, or one key of a state table, from the model and from its files."
+    arguments:
+      - {name: model, type: string, description: The model's name.}
+      - {name: sequence, type: any, description: "The sequence's value, or a list with one value per column."}
+      - {name: key, type: any, description: The same for the key of a state table.}
+      - {name: also, type: any, description: "Further Delta or Iceberg tables with the same columns, such as the input and the consumers."}
+  - name: delete_old_rows
+    description: "Operation: deletes the old rows of final verdicts that no later run, status or gap needs."
+    arguments:
+      - {name: model, type: string, description: The name of a model of final verdicts.}
+      - {name: older_than, type: "optional[string]", description: "How long ago a row must have been settled, such as 90d."}
+      - {name: input, type: "optional[string]", description: "A table or a view with the model's loads. Only a CTE or an ephemeral input needs it."}
