@@ -60,7 +60,7 @@ NOT_YET: dict[str, frozenset[str]] = {
 DBTS_OWN = re.compile(r"(accepted_values|not_null|relationships|unique(?!_together))_")
 # The expression that parses every time format. It has about a hundred nested calls and is always the same.
 TIME_IS_READ = re.compile(
-    r"case\n *-- The most common formats need no rewriting\.\n *when (?P<time>.+?) rlike '", re.DOTALL
+    r"case\n *-- The most common formats need no rewriting\.\n *when (?P<time>.+?) rlike ", re.DOTALL
 )
 CASE_OR_END = re.compile(r"'(?:[^'\\]|\\.)*'|\b(case|end)\b", re.DOTALL)
 # A row of literals on its own line. The settings generate one for each ruleset.

@@ -16,7 +16,7 @@ FILES = (
     "macros/settings/**/*.sql",
     "macros/utils/*.sql",
     "macros/hooks/set_aside.sql",
-    "standalone/macros/*.sql",
+    "standalone/macros/**/*.sql",
 )
 
 

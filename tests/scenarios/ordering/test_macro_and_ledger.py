@@ -34,7 +34,8 @@ def test_the_macro_agrees_with_the_ledger(seen, tmp_path, rule):
     user = UserProject(SparkSession.active(), tmp_path)
     table = user.append("events", COLUMNS, events_of(rule))
     (query,) = user.compiled(call("resequence", table, **ARGUMENTS, **RULES[rule]))
-    shown = "'#' || place, verdict, reason, unix_seconds(settled_at), release_position"
+    # The ledger compares only the bodies of copies, and these messages have none.
+    shown = "'#' || place, verdict, replace(reason, 'conflicting_', ''), unix_seconds(settled_at), release_position"
     assert sorted(map(tuple, user.rows(f"select {shown} from ({query})"))) == sorted(
         (row["message_id"], outlet, row.get("reason"), row.get(time), row.get("release_position"))
         for outlet, time in TIMES.items()
