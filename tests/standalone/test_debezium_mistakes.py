@@ -114,7 +114,11 @@ def test_the_manual_s_first_example(user, tmp_path, form):
 
 @pytest.mark.parametrize(
     "connector",
-    [{"config": {"database.password": "pw-123"}}, {"mongodb.connection.string": "mongodb://me:pw-123@db"}],
+    [
+        {"config": {"database.password": "pw-123"}},
+        {"mongodb.connection.string": "mongodb://me:pw-123@db"},
+        {"database.url": "jdbc:oracle:thin:me/pw-123@db:1521:ORCL"},
+    ],
 )
 def test_a_secret_stops_the_parse(user, connector):
     def model(settings):

@@ -39,7 +39,7 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
     session_settings({"spark.sql.sources.parallelPartitionDiscovery.parallelism": "2"})
     properties = json.dumps(MARKED_DELETES)[1:-1].replace(": ", " = ")
     user.rows(
-        f"create table {{s}}.order_events (id int, n int, email string) using {FILE_FORMAT} tblproperties ({properties})"
+        f"create table {{s}}.order_events (id decimal(38, 10), n int, email string) using {FILE_FORMAT} tblproperties ({properties})"
     )
     table, config = f"'{user.schema}.order_events'", f"{{{{ config(tblproperties={MARKED_DELETES}) }}}}"
     user.models(

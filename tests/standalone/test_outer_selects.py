@@ -57,6 +57,7 @@ def test_the_next_run_notices_lost_and_repeated_rows(user):
         user,
         {
             "listed": RIGHT[3],
+            "timeless": f"select * except (at) from ({CALL.replace(repr('n'), repr('nullif(n, 3)'))})",
             "filtered": f"{{{{ 'select * from' }}}} ({CALL}) where n < 3",
             "repeated": f"select o.* from ({CALL}) as o cross join range(2)",
         },

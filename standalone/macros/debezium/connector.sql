@@ -31,8 +31,10 @@
 
 {% macro refuse_secrets(connector) -%}
     {#- This stops the parse, and so dbt writes no manifest. A reference such as ${file:…} is no secret. The error shows no value. -#}
-    {%- set names = 'passw|pwd|passphrase|secret|token|credential|jaas|user[.]info|(api|access|private|account|keystore|sas)[._-]?key$' -%}
-    {%- set in_value = '://[^/@]*:[^/@$][^/@]*@|/[^/@$][^/@]*@//|(passw\\w*|pwd|secret|token|key|sig)=[^$;&]' -%}
+    {%- set names = '^(?!config[.]providers[.].*class$).*(passw|pwd|passphrase|secret|token|credential|jaas|user[.]info|authorization'
+        ~ '|jwt$|auth[.]seed|(api|access|private|account|keystore|sas)[._-]?key$)' -%}
+    {%- set in_value = '://[^/@]*:[^/@$][^/@]*@|^jdbc:oracle:\\w+:[^@/]+/[^@$][^@]*@|/[^/@$][^/@]*@//|^(bearer|basic) \\S'
+        ~ '|(passw\\w*|pwd|secret|token|key|sig)=[^$;&]' -%}
     {%- for name, value in (connector.items() if connector is mapping else []) -%}
         {%- set text = '' if value is mapping or value is none else value | string | trim | lower -%}
         {%- set is_named = modules.re.search(names, name | string | lower) and not modules.re.fullmatch('|[$][{].*[}]', text) -%}

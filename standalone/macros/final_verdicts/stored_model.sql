@@ -59,7 +59,12 @@
     ) -%}
     {%- set conditions = [] -%}
     {%- for column, value in zip(columns, values) -%}
-        {%- do conditions.append('string(' ~ column ~ ') <=> ' ~ resequencer.sql_text(value | lower if value is boolean else value)) -%}
+        {%- set text = resequencer.sql_text(value | lower if value is boolean else value) -%}
+        {%- set without_zeros -%}
+            if(typeof({{ column }}) rlike '^(decimal|double|float)', regexp_replace(string({{ column }}),
+                '[.]0+$|(?<=^0)E.*|([.][0-9]*[1-9])0+$', '$1'), string({{ column }}))
+        {%- endset -%}
+        {%- do conditions.append('(string(' ~ column ~ ') <=> ' ~ text ~ ' or ' ~ without_zeros ~ ' <=> ' ~ text ~ ')') -%}
     {%- endfor -%}
     {%- do return(conditions | join(' and ') or 'true') -%}
 {%- endmacro %}
@@ -72,11 +77,17 @@
     {%- do return({}) -%}
 {%- endmacro %}
 
+{% macro stored_arrival(arrived_at, columns) -%}
+    {#- The argument arrived_at, or a null if the model does not store its column. `columns` is empty if they are not known. -#}
+    {%- set is_lost = columns and resequencer.columns_not_named_in(columns, [arrived_at]) == columns | list -%}
+    {%- do return('string(null)' if is_lost or '_metadata.' in arrived_at else arrived_at) -%}
+{%- endmacro %}
+
 {% macro order_within_arrival(row_key, arguments, columns) -%}
     {#- SQL for the order of stored rows with one effective arrival: the run in which they landed, their own time and their tiebreak. -#}
     {%- set parts, arrived_at = ['bigint(substring_index(' ~ row_key ~ ", '-', 1))"], arguments.get('arrived_at') -%}
-    {%- do parts.append(resequencer.microseconds_of_time(arrived_at, columns.get(arrived_at)))
-        if arrived_at and '_metadata.' not in arrived_at -%}
+    {%- do parts.append(resequencer.microseconds_of_time(resequencer.stored_arrival(arrived_at, columns), columns.get(arrived_at)))
+        if arrived_at -%}
     {%- do return((parts + resequencer.list_argument('tiebreak', arguments.get('tiebreak'))) | join(', ')) -%}
 {%- endmacro %}
 

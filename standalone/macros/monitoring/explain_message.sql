@@ -3,6 +3,7 @@
     {%- set named = resequencer.named_model(model) -%}
     {%- set given, names = named.arguments, resequencer.verdict_names(named.arguments.prefix, is_sorted=true) -%}
     {%- set rule = resequencer.ordering_rule(named.table, **given) -%}
+    {%- do rule.update(arrived_at=resequencer.stored_arrival(rule.arrived_at, resequencer.types_of_columns(named.table))) -%}
     {%- set key = sort_key if number is none else number -%}
     {%- do resequencer.check_argument(key is not none, 'number', none, 'the number or the sort key of the message') -%}
 
@@ -42,7 +43,7 @@
             {{ names.reason }} as reason,
             {{ names.arrived_us }} as arrived_us,
             {{ resequencer.stored_timer_start(names, rule.is_sorted and names.sort_key, {'planned_times': rule.is_planned}) }} as starts_us,
-            {{ resequencer.microseconds_of_time(rule.arrived_at) if '_metadata' not in rule.arrived_at else 'null' }} as own_us,
+            {{ resequencer.microseconds_of_time(rule.arrived_at) }} as own_us,
             unix_micros({{ names.settled_at }}) as settled_us,
             {{ names.release_position }} as position,
             {{ names.settled_run }} as settled_run,

@@ -1,10 +1,8 @@
 {% macro failed_value(rule, reason) -%}
-    {#- SQL over a stored row: the text of the value that made it fail, or null if a value is missing. -#}
+    {#- SQL over a stored row: the text of the value that made it fail, or null if a value is missing. See stored_arrival. -#}
     left(case {{ reason }}
         when 'invalid_key' then string({{ rule.number }})
-        {%- if '_metadata' not in rule.arrived_at %}
         when 'no_arrival_time' then string({{ rule.arrived_at }})
-        {%- endif %}
         {%- if rule.is_last or rule.total %}
         when 'undecodable' then concat_ws(', ', string({{ [rule.is_last, rule.total] | select | join('), string(') }}))
         {%- endif %}

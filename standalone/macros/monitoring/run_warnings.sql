@@ -3,6 +3,8 @@
     {%- set rows = table ~ ' where ' ~ names.run ~ ' = ' ~ run -%}
     {%- set failures = kinds | selectattr('verdict', 'eq', 'failure') | sort(attribute='reason') | list -%}
     {%- set conflicts = kinds | selectattr('reason', 'eq', 'conflicting_duplicate') | sum('row_count') -%}
+    {%- set columns = resequencer.types_of_columns(table) if failures or conflicts else {} -%}
+    {%- set rule = dict(rule, arrived_at=resequencer.stored_arrival(rule.arrived_at, columns)) -%}
     {%- set may_have_streak = kinds | selectattr('verdict', 'eq', 'bypass') | sum('most_in_sequence') >= 10 -%}
     {%- do return([
         failures and resequencer._failure_warning(rows, rule, names, failures),

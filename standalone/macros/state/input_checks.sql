@@ -70,8 +70,10 @@
     {%- for name in found.get('null_keys') or [] -%}
         {%- do exceptions.raise_compiler_error(resequencer.null_key_error(name)) -%}
     {%- endfor -%}
+    {#- A further part matters only in a tie, at which the query stops. -#}
     {%- for part in found.mixed_parts -%}
-        {%- do exceptions.raise_compiler_error(resequencer._text_order_error(part)) -%}
+        {%- set report = exceptions.raise_compiler_error if part == order_by[0] else resequencer.warn_of_input -%}
+        {%- do report(resequencer._text_order_error(part)) -%}
     {%- endfor -%}
 {%- endmacro %}
 
@@ -107,7 +109,7 @@
 {%- endmacro %}
 
 {% macro _text_order_error(part) -%}
-    {{ part }} is text, so 9 counts as newer than 10. Fix: write cast({{ part }} as decimal(38,0)) in order_by.
+    {{ part }} is text, so 9 counts as newer than 10. Fix: write cast({{ part }} as decimal(38,0)) in order_by, or to_timestamp if it is a time.
 {%- endmacro %}
 
 {% macro null_key_error(name) -%}
