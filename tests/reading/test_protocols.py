@@ -16,8 +16,9 @@ from resequencer.reading.fix_records import fix_records
 from resequencer.reading.records import records_of
 from resequencer.reading.survey import State
 
-HL7, FIX = settings_of("hl7"), settings_of("fix")
-VERIFIED = settings_of("fix", {"verifychecksum": "true"})
+HL7, VERIFIED = settings_of("hl7"), settings_of("fix")
+# Most messages of these tests are edited, as in a masked log.
+FIX = settings_of("fix", {"verifychecksum": "false"})
 OTHER_LINE, UNFINISHED, GARBLED = (
     "the line is no HL7 segment",
     "the message is unfinished",
@@ -277,7 +278,7 @@ def test_a_body_length_that_leads_to_a_later_trailer_by_chance_joins_no_messages
     assert texts(cut[:30] + INNER, FIX, may_wait=False) == [UNFINISHED, INNER]
 
 
-def test_a_wrong_checksum_fails_only_with_the_option():
+def test_a_wrong_checksum_fails_unless_the_log_is_masked():
     garbled = INNER.replace("34=1", "34=2")
     assert texts(garbled + INNER, FIX) == [garbled, INNER]
     failure, resend = taken(garbled + INNER, VERIFIED)[1]

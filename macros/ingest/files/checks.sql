@@ -53,7 +53,7 @@
 {%- endmacro %}
 
 {% macro _check_checksum_option(landing) -%}
-    {%- set value = lowercase_options(landing).get('verifychecksum', 'false') -%}
+    {%- set value = lowercase_options(landing).get('verifychecksum', 'true') -%}
     {%- if value | lower not in ['true', 'false'] -%}
         {%- do setting_error(landing.setting ~ '.options.verifyChecksum', 'is ' ~ value | tojson, 'use true or false') -%}
     {%- endif -%}

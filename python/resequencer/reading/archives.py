@@ -70,7 +70,6 @@ def _member_texts(file: File, settings: Settings, skipped: Skipped) -> Iterator[
             continue
         name, choice = str(path).encode(errors="replace").decode(), choice_for(path, settings.member_filter)
         if choice == "read":
-            budget.spend(size)
             on_unread = partial(_skip_sheet, skipped, f"{name}/")
             yield name, _member_text(path.suffix, size, chunks, settings, budget, on_unread)
         elif choice != "ignored":
@@ -82,15 +81,15 @@ def _skip_sheet(skipped: Skipped, workbook: str, sheet: str) -> None:
 
 
 class _Budget:
-    """All members of an archive share one limit."""
+    """All members of an archive share one limit. A member beyond it fails alone."""
 
     def __init__(self, limit: int) -> None:
-        self.limit = self._left = limit
+        self.limit = self.left = limit
 
     def spend(self, size: int) -> None:
-        self._left -= size
-        if self._left < 0:
+        if size > self.left:
             raise BrokenFileError(too_large(self.limit))
+        self.left -= size
 
 
 def _member_text(
@@ -101,6 +100,7 @@ def _member_text(
     budget: _Budget,
     on_unread: Callable[[str], None],
 ) -> Iterator[str]:
+    budget.spend(size)
     head = next(chunks, b"")
     chunks = chain([head], chunks)
     if compression_in(head, ending) or head.startswith(_ZIP):
@@ -112,7 +112,8 @@ def _member_text(
             yield from _sheet(inner, settings, on_unread)
             return
         for layer in inner.layers:
-            budget.spend(budget.limit if layer.fault == too_large(budget.limit) else layer.intact_size)
+            # Measuring a member beyond the limit takes long, so only one is measured.
+            budget.spend(budget.left if layer.fault == too_large(budget.limit) else layer.intact_size)
         chunks = unpacked(inner, twice=True)
         head = next(chunks, b"")
         chunks = chain([head], chunks)
@@ -178,8 +179,6 @@ def _verified(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> Iterator[byt
 @contextmanager
 def _opened_zip(file: File) -> Iterator[zipfile.ZipFile]:
     with file.opened() as stream, _reading("zip archive"), zipfile.ZipFile(stream) as archive:
-        if sum(member.file_size for member in archive.infolist()) > file.limit:
-            raise BrokenFileError(too_large(file.limit))
         yield archive
 
 
@@ -194,6 +193,8 @@ def _sheet(file: File, settings: Settings, on_unread: Callable[[str], None]) -> 
     if settings.format == "json":
         raise BrokenFileError("it is an Excel workbook. Fix: set format: csv")
     with _opened_zip(file) as archive:
+        if sum(member.file_size for member in archive.infolist()) > file.limit:
+            raise BrokenFileError(too_large(file.limit))
         if damaged := archive.testzip():
             raise zipfile.BadZipFile(f"{damaged} is damaged")
     with file.opened() as stream, _reading("workbook"):

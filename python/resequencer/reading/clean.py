@@ -17,7 +17,7 @@ from resequencer.reading.content import BrokenFileError, File, compression_of, d
 from resequencer.reading.csv_headers import LaterHeaders
 from resequencer.reading.csv_layout import Layout, given_dialect
 from resequencer.reading.csv_records import layout_and_lines
-from resequencer.reading.json_records import MAX_DEPTH
+from resequencer.reading.limits import MAX_DIGITS, MAX_TEXT_SIZE, is_within_limits
 from resequencer.reading.model import Settings, other_spellings, plain_name
 
 _BLOCK_SIZE = 1 << 20
@@ -99,8 +99,7 @@ def _blocks(file: File, settings: Settings) -> Iterator[tuple[bytes, list[bytes]
 def _json_count(settings: Settings, block: bytes, lines: list[bytes]) -> int:
     """Each line must be one valid object."""
     _require(block[:1] == b"{" and block[-1:] == b"}" and block.count(b"}\n{") == len(lines) - 1)
-    if max(map(len, lines)) > 2 * MAX_DEPTH:
-        _require(all(line.count(b"{") + line.count(b"[") <= MAX_DEPTH for line in lines))
+    _require(max(map(len, lines)) <= MAX_DIGITS or all(map(is_within_limits, lines)))
     at_once = arrow_json.ReadOptions(use_threads=False, block_size=len(block) + 1)
     # The parser fails if a record itself, and not an object in it, has a value under one of these names.
     absent = pa.schema(dict.fromkeys(["\0", *_other_spellings_in(block, settings)], pa.null()))
@@ -147,6 +146,7 @@ def _is_plain(layout: Layout, settings: Settings) -> bool:
 def _csv_count(layout: Layout, block: bytes, lines: list[bytes]) -> int:
     """Each line must be a full row, and no cell may contain a quote."""
     dialect = layout.dialect
+    _require(len(block) <= MAX_TEXT_SIZE)
     separator, quote = dialect.separator.encode(), dialect.quote.encode()
     _require(not dialect.comment or b"\n" + dialect.comment.encode() not in b"\n" + block)
     if layout.header:

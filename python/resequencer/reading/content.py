@@ -29,6 +29,7 @@ FRAMES = {
 """Hadoop's codecs of the same file endings find no data in these formats, and report no error."""
 _NO_TEXT = {
     **FRAMES,
+    b"\x1f\x8b": "compressed more than twice. Fix: compress it once",
     b"PK\x03\x04": "a zip archive inside another archive or compression. Fix: land it on its own",
     b"\xd0\xcf\x11\xe0": "an old or encrypted Excel or Office file. Fix: save it as CSV",
     b"\xfd7zXZ\0": "compressed with xz. Fix: compress it with gzip",

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 
 from resequencer.reading.content import UNDECODED
 from resequencer.reading.csv_rows import Dialect, Row, rows_of
+from resequencer.reading.limits import TOO_WIDE
 from resequencer.reading.lines import Line
 from resequencer.reading.model import Settings, ambiguous, plain_name
 
@@ -85,6 +86,8 @@ def layout_of(head: Sequence[Line], settings: Settings) -> Layout:
         rows = rows_of(iter(head), dialect, settings.max_record_size)
         tables[dialect] = [row for row in rows if row.fault or "".join(row.cells).strip()]
     first_line = 2 if named else 1
+    if any(rows and rows[0].fault == TOO_WIDE for rows in tables.values()):
+        return Layout(given, [], first_line, fault=f"the file's first line is too wide: {TOO_WIDE}")
     if settings.options.get("header", "true").lower() != "true":
         return _without_header(tables, first_line, settings)
     return _with_header(tables, first_line, settings)

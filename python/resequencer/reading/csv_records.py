@@ -13,8 +13,9 @@ from resequencer.reading.content import BrokenFileError
 from resequencer.reading.csv_headers import LaterHeaders
 from resequencer.reading.csv_layout import HEAD_LINES, Layout, layout_of
 from resequencer.reading.csv_rows import Row, rows_of
+from resequencer.reading.limits import MAX_TEXT_SIZE, text_size_fault
 from resequencer.reading.lines import Line, lines_of
-from resequencer.reading.model import Record, Settings, other_spellings, text_size_fault, too_long
+from resequencer.reading.model import Record, Settings, other_spellings, too_long
 
 _ABOVE_HEADER = "the row is above the header. Fix: move the header to the first line"
 _BESIDE_TABLE = "the row is to the right of the table. Fix: move its cells below the header"
@@ -54,6 +55,8 @@ def csv_records(
             len(cells) < least or any(cells[most:]) or len(cells) > max(most, layout.usual_width)
         ):
             fault = _width_fault(len(cells), most, layout)
+        if not fault and len(text) > MAX_TEXT_SIZE:
+            fault = text_size_fault(cells)
         if fault or layout.fault:
             fault = f"the record cannot be read as csv: {layout.fault or fault}"
             yield Record(text, fault=fault, line=line, is_readable=False, is_open=is_open)
@@ -65,7 +68,7 @@ def csv_records(
         if copied:
             cells += [cells[place] for place in copied]
         fields = [key + quoted(cell) for key, cell in zip(keys, cells, strict=True) if cell and cell != null]
-        yield Record(text, f"{{{','.join(fields)}}}", text_size_fault(text), line, True, is_open)
+        yield Record(text, f"{{{','.join(fields)}}}", line=line, is_open=is_open)
 
 
 def _in_first_order(rows: Iterator[Row], layout: Layout) -> Iterator[Row]:

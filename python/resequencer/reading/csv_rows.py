@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import NamedTuple
 
+from resequencer.reading.limits import MAX_FIELDS, TOO_WIDE
 from resequencer.reading.lines import Line
 
 NO_CLOSING_QUOTE = "a quoted cell has no closing quote"
@@ -108,6 +109,9 @@ def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int) -> Iterator[Row
             continue
         if len(feed.taken) > 1:
             text, end = feed.text(), feed.taken[-1][2]
+        if len(cells) > MAX_FIELDS:
+            yield Row(number, text, [], TOO_WIDE, not end)
+            continue
         if len(dialect.separator) > 1:
             cells = [cell.replace(_LONG_SEPARATOR, dialect.separator) for cell in cells]
         if feed.hides_breaks:

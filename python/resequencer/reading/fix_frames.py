@@ -17,11 +17,16 @@ _HEADER = re.compile(rb"8=FIXT?[.]\d[.]\d\x019=(\d{1,12})\x01")
 _TRAILER = re.compile(rb"\x0110=\d{3}\x01")
 _HEADER_OR_TRAILER = re.compile(_HEADER.pattern + b"|" + _TRAILER.pattern)
 _LONGEST_HEADER = 32
-# The standard's fields of the type data, up to FIX 5.0 SP2. The field before each has its length.
+# The fields of the type data in QuickFIX's dictionaries, up to the extension packs of FIX 5.0 SP2.
+# The field before each has its length.
 _DATA_TAGS = (
-    89, 91, 96, 213, *range(349, 366, 2), 446, 619, 622, 1185, 1278, 1281, 1283, 1398, 1402, 1404, 1469,
+    89, 91, 96, 213, 349, 351, 353, 355, 357, 359, 361, 363, 365, 446, 619, 622, 1185, 1278, 1281, 1283,
+    1398, 1402, 1404, 1469, 1527, 1579, 1621, 1665, 1697, 1734, 1872, 1875, 2073, 2075, 2112, 2180, 2288,
+    2352, 2371, 2482, 2493, 2521, 2638, 2652, 2666, 2716, 2719, 2722, 2798, 2801, 2808, 2814, 40005, 40009,
+    40979, 40981, 40983, 40985, 40987, 40989, 41084, 41102, 41108, 41257, 41321, 41325, 41459, 41477, 41483,
+    41654, 41711, 41807, 41812, 41874, 41970, 42026, 42172, 42452, 42486, 42653, 42684, 42948, 42982,
 )  # fmt: skip
-_DATA_FIELD = rb"\x01\d{1,4}=(?P<size>\d{1,12})\x01(?:%b)=" % "|".join(map(str, _DATA_TAGS)).encode()
+_DATA_FIELD = rb"\x01\d{1,5}=(?P<size>\d{1,12})\x01(?:%b)=" % "|".join(map(str, _DATA_TAGS)).encode()
 _LANDMARK = re.compile(_HEADER_OR_TRAILER.pattern + b"|" + _DATA_FIELD)
 TRAILER_SIZE = len("10=000\x01")
 

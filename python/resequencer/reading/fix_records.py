@@ -130,7 +130,8 @@ def _records_in(piece: _Piece, line: int, settings: Settings) -> Iterator[Record
 
 def _message(text: str, header: int, line: int, settings: Settings) -> Record:
     encoding = settings.option("encoding", "charset") or "iso8859-1"
-    fault = _checksum_fault(text[header:], encoding) if settings.is_on("verifychecksum") else None
+    is_verified = settings.options.get("verifychecksum", "true").lower() == "true"
+    fault = _checksum_fault(text[header:], encoding) if is_verified else None
     decoded = decoded_again(text, "utf-8", encoding) or text
     return Record(decoded, fault=fault, line=line, is_readable=fault is None)
 
@@ -146,7 +147,7 @@ def _checksum_fault(message: str, encoding: str) -> str | None:
             return None
     return (
         f"{GARBLED}, because its checksum (10) is {stated:03} and its bytes give {found:03}"
-        ". Fix: if the log is masked or edited, remove options.verifyChecksum"
+        ". Fix: if the log is masked or edited, set options.verifyChecksum to false"
     )
 
 

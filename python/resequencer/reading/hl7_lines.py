@@ -14,9 +14,16 @@ _GLUED_HEADER = re.compile(r"(?<=[^\ufeff])MSH\|\^~\\&#?\|")
 # The standard's names have three capitals or digits. Hand-written files may indent them.
 _NAME = re.compile(r"[\s\ufeff]*+([A-Z][A-Z0-9]{2})")
 # Only a known name is a segment without fields, because a log has such lines as ACK.
+# These are the names of HL7 2.1 to 2.8.2, apart from the headers and trailers.
 _EMPTY_SEGMENT = re.compile(
-    r"Z..|..\d|ACC|ADD|AI[GLPS]|ARQ|BLG|CT[DI]|DS[CP]|EVN|IAM|MF[AEI]|MRG|MSA|NTE|OB[RX]|OD[ST]|ORC|PDA|PID"
-    r"|PR[ABDT]|QAK|QPD|QR[DF]|RCP|RGS|ROL|RX[ACDEGOR]|SAC|SCH|SFT|SPM|STF|TXA"
+    r"Z..|..\d"
+    r"|ABS|ACC|ADD|ADJ|AFF|AIG|AIL|AIP|AIS|APR|ARQ|ARV|AUT|BLC|BLG|BPO|BPX|BTX|BUI|CDM|CDO|CER|CNS|CON|CSP"
+    r"|CSR|CSS|CTD|CTI|DMI|DON|DPS|DRG|DSC|DSP|ECD|ECR|EDU|EQL|EQP|EQU|ERQ|ERR|EVN|FAC|GOL|IAM|IAR|IIM|ILT"
+    r"|INV|IPC|IPR|ISD|ITM|IVC|IVT|LAN|LCC|LCH|LDP|LOC|LRL|MCP|MFA|MFE|MFI|MRG|MSA|NCK|NDS|NPU|NSC|NST|NTE"
+    r"|OBR|OBX|ODS|ODT|OMC|ORC|ORG|ORO|OVR|PAC|PCE|PCR|PDA|PDC|PEO|PES|PID|PKG|PMT|PRA|PRB|PRC|PRD|PRT|PSG"
+    r"|PSH|PSL|PSS|PTH|PYE|QAK|QID|QPD|QRD|QRF|QRI|RCP|RDF|RDT|REL|RFI|RGS|RMI|ROL|RQD|RXA|RXC|RXD|RXE|RXG"
+    r"|RXO|RXR|RXV|SAC|SCD|SCH|SCP|SDD|SFT|SGH|SGT|SHP|SID|SLT|SPM|SPR|STF|STZ|TCC|TCD|TXA|UAC|URD|URS|VAR"
+    r"|VND|VTQ"
 )
 _NEVER_SECOND = ("MSH", "FHS", "BHS", "BTS", "FTS", "ERR")
 _DATE, _TIME = r"\d{1,4}[-/.]\d\d?[-/.]\d{1,4}", r"\d\d:\d\d"

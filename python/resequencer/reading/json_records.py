@@ -9,22 +9,11 @@ import json
 import re
 import sys
 from collections.abc import Iterable, Iterator
-from itertools import accumulate
 from typing import Any
 
 from resequencer.reading.content import BrokenFileError
-from resequencer.reading.model import (
-    SHOWN_SIZE,
-    Record,
-    Settings,
-    ambiguous,
-    other_spellings,
-    text_size_fault,
-    too_long,
-)
-
-MAX_DEPTH = 990
-"""Spark's JSON parser reads no deeper record."""
+from resequencer.reading.limits import MAX_DEPTH, MAX_DIGITS, TOO_DEEP, exceeded_limit
+from resequencer.reading.model import SHOWN_SIZE, Record, Settings, ambiguous, other_spellings, too_long
 
 # Groups are atomic and not possessive, because Python before 3.11.5 matches possessive groups wrongly.
 _STRING = r'"(?>(?:[^"\\\r\n]++|\\[^\r\n])*)"'
@@ -40,7 +29,6 @@ _SCALAR = re.compile(rf'(?>(?:[^",{{}}\[\]\r\n]++|{_STRING})+)(?=[,\]\r\n])')
 _OPENING_LINE = re.compile(r"\{[ \t]*[\r\n]")
 _LAST_WORD = re.compile(r"[\w.+\\-]*\Z")
 _MEMBER = re.compile(rf"\s*[{{,]\s*({_STRING})\s*:\s*")
-_NO_BRACKET = re.compile(rf'(?:[^"{{}}\[\]]++|{_STRING})+')
 _LOOKAHEAD = 256
 _decode = json.JSONDecoder().raw_decode
 
@@ -150,11 +138,10 @@ def _whole_object(text: _Window) -> dict[str, Any] | None:
 
 def _record(text: _Window, value: dict[str, Any], settings: Settings) -> Record:
     record = text.buffer[text.start : text.at]
-    fault = text_size_fault(record)
     if len(record) > settings.max_record_size:
         return too_long(record, text.line(), settings)
-    if len(record) > 2 * MAX_DEPTH and _is_too_deep(record):
-        return _too_deep(record, text.line())
+    if fault := exceeded_limit(record, value):
+        return Record(record, fault=fault, line=text.line(), is_readable=False)
     spellings = {} if settings.splits else other_spellings(value, settings)
     fields = None
     if spellings:
@@ -165,7 +152,7 @@ def _record(text: _Window, value: dict[str, Any], settings: Settings) -> Record:
                 return Record(record, fault=ambiguous(name, alike), line=text.line(), is_readable=False)
             added += f',"{name}":{min(texts, default="null")}'
         fields = f"{record[:-1]}{added}}}"
-    return Record(record, fields, fault, text.line())
+    return Record(record, fields, line=text.line())
 
 
 def _members(record: str) -> Iterator[tuple[str, str]]:
@@ -174,18 +161,6 @@ def _members(record: str) -> Iterator[tuple[str, str]]:
     while member := _MEMBER.match(record, at):
         at = _decode(record, member.end())[1]
         yield json.loads(member[1]), record[member.end() : at]
-
-
-def _is_too_deep(record: str) -> bool:
-    if record.count("{") + record.count("[") <= MAX_DEPTH:
-        return False
-    steps = (1 if bracket in "{[" else -1 for bracket in _NO_BRACKET.sub("", record))
-    return max(accumulate(steps), default=0) > MAX_DEPTH
-
-
-def _too_deep(record: str, line: int) -> Record:
-    fault = f"the record is nested more than {MAX_DEPTH} levels deep, which Spark cannot read"
-    return Record(record, fault=fault, line=line, is_readable=False)
 
 
 def _faulty_record(text: _Window, settings: Settings) -> Record:
@@ -202,9 +177,9 @@ def _faulty_record(text: _Window, settings: Settings) -> Record:
             line += error.lineno - 1
             cause = f"{error.msg.removesuffix(' at')} at column {error.colno}"
         except ValueError:
-            cause = "a number has too many digits"
+            cause = f"a number has more than {MAX_DIGITS:,} digits"
         except RecursionError:
-            return _too_deep(record, line)._replace(is_open=is_open)
+            return Record(record, fault=TOO_DEEP, line=line, is_readable=False, is_open=is_open)
     return Record(record, fault=f"the record cannot be read as json: {cause}", line=line, is_open=is_open)
 
 

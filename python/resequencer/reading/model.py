@@ -11,8 +11,6 @@ from typing import NamedTuple
 PROTOCOLS = ("hl7", "fix")
 """The formats whose records are the messages of a protocol."""
 MAX_RECORD_SIZE = 32_000_000
-MAX_TEXT_SIZE = 20_000_000
-"""Spark's JSON parser reads no longer text."""
 SHOWN_SIZE = 1000
 """A failure keeps this many characters of a record that is too long."""
 
@@ -86,13 +84,6 @@ def too_long(text: str, line: int, settings: Settings) -> Record:
         ". Fix: raise resequencer__landing.max_record_size, and Spark's memory with it"
     )
     return Record(text[:SHOWN_SIZE], fault=fault, line=line, is_readable=False)
-
-
-def text_size_fault(record: str) -> str | None:
-    """Return the likely cause if Spark then cannot decode a long record."""
-    if len(record) <= MAX_TEXT_SIZE:
-        return None
-    return f"the record has a text of more than {MAX_TEXT_SIZE:,} characters, which Spark cannot read"
 
 
 def plain_name(name: str) -> str:

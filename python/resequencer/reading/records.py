@@ -19,6 +19,7 @@ from resequencer.reading.workbooks import SheetRow
 
 BROKEN = "the file cannot be read to its end"
 _FAULTS_NAMED = 20
+_MIXED = "the file mixes UTF-16 with another encoding. Fix: save all of it as UTF-8"
 
 
 def records_of(
@@ -71,7 +72,22 @@ def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: st
         is_named = record.fault and settings.format in PROTOCOLS
         if not is_named and not record.text.isascii() and UNDECODED.search(record.text):
             record = record._replace(json=None, fault=undecoded, is_readable=False)
+        if (
+            settings.format in ("csv", "json")
+            and (record.fault or "\0" in record.text)
+            and _is_misread(record.text)
+        ):
+            record = record._replace(json=None, fault=_MIXED, is_readable=False)
         if record.fault:
             fault = UNDECODED.sub("\ufffd", record.fault)
             record = record._replace(fault=f"{fault} (file {name}, line {record.line})")
         yield record
+
+
+def _is_misread(text: str) -> bool:
+    """Whether a record is UTF-16 that was read as single bytes, or the other way round."""
+    start = text[:200]
+    if "\0" in start:
+        return "\0\0" not in start and 3 * start.count("\0") > len(start)
+    narrow = start.encode("utf-16-le", "replace").decode(errors="replace")
+    return "\0" not in narrow and 20 * narrow.count("\ufffd") < len(narrow) > 16

@@ -23,7 +23,7 @@ from resequencer.reading.model import PROTOCOLS, Record, Settings
 from resequencer.reading.records import BROKEN, records_of
 
 _SETTLE_SECONDS = 2
-_FRAMING = 1
+_FRAMING = 2
 """Raise it when the HL7 or FIX reader finds another number of records in some file."""
 _SPARK_PART = re.compile(r"part-\d{5}-(?:tid-\d+-)?[0-9a-f]{8}-")
 _CODECS_OF_SPARK = (".deflate", ".lz4")
