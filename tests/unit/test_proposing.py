@@ -49,7 +49,7 @@ def land(folder, records, name="a.json"):
 
 def test_the_bundled_sample_needs_no_mapping():
     proposal = propose(ROOT / "seeds/landing")
-    assert (proposal.landing["format"], proposal.columns, proposal.ruleset) == ("json", {}, {})
+    assert (proposal.landing["format"], proposal.columns, proposal.ruleset) == ("json", {}, {"start": 1})
 
 
 @pytest.mark.parametrize("separator", ",;\t|")
@@ -306,14 +306,14 @@ def test_the_event_logs_of_quickfix_are_left_out(tmp_path):
         "20270102-17:07:06: Created session\n"
     )
     (tmp_path / "FIX.4.4-A-B.seqnums").write_text("0000000002 : 0000000002")
-    assert propose(tmp_path).landing["options"] == {"pathGlobFilter": "*.messages*", "verifyChecksum": True}
+    assert propose(tmp_path).landing["options"] == {"pathGlobFilter": "*.messages*"}
 
 
 def test_the_checksums_of_a_masked_fix_log_are_not_checked(tmp_path):
     log = next(iter(captured_files("fix").values()))
     (tmp_path / "a.log").write_bytes(log.replace(b"\x0149=", b"\x0149=X"))
     proposal = propose(tmp_path)
-    assert "options" not in proposal.landing
+    assert proposal.landing["options"] == {"verifyChecksum": False}
     assert any("wrong checksum" in reason for reason in proposal.reasons)
 
 

@@ -33,7 +33,9 @@ profile: resequencer
 
 # {package}/docs/reference/settings.md describes every setting.
 vars:
-{settings}
+{settings}  # {reason}
+  resequencer__as_of: {clock}
+
 flags:
   send_anonymous_usage_stats: false
   # Skips the package's tests of models that are not selected.
@@ -44,6 +46,11 @@ packages:
   # `resequencer setup` links this path to the installed package. To edit the SQL, put a copy here.
   - local: {VENDORED.as_posix()}
 """
+CLOCKS = {
+    "now": "The clock is the current time, because a run sees every file whose time has passed.",
+    "newest": "The clock is the newest arrival, because files may land long after the times in them."
+    " If no more will land, set resequencer__as_of to now, which ends the last waits.",
+}
 IGNORED = f".resequencer/\n.user.yml\n.venv/\ndbt_packages/\nlogs/\ntarget/\n{VENDORED.as_posix()}\n"
 FILES = ("dbt_project.yml", "profiles.yml", "packages.yml", "settings.schema.json")
 
@@ -73,9 +80,10 @@ def main(arguments: Sequence[str]) -> int:
         rulesets = [ruleset | {"bake_time": given.bake_time} for ruleset in rulesets]
     # A folder inside the project moves with it.
     landing = {**proposal.landing, "path": proposal.landing["path"].removeprefix(f"{Path.cwd()}/")}
-    _write({"lean": True, "landing": landing, "columns": proposal.columns, "rulesets": rulesets})
+    clock = "now" if proposal.columns.get("arrived_at") == "_file_modified_at" else "newest"
+    _write({"lean": True, "landing": landing, "columns": proposal.columns, "rulesets": rulesets}, clock)
 
-    print(*proposal.reasons, sep="\n")
+    print(*proposal.reasons, CLOCKS[clock], sep="\n")
     if bake_time := rulesets[0].get("bake_time"):
         print(f"A message waits at most {bake_time} for a missing number.")
     else:
@@ -112,13 +120,18 @@ def _duration_text(text: str) -> str:
     return text if re.fullmatch("[0-9]+[a-z]+", text) else f"{milliseconds}ms"
 
 
-def _write(settings: dict[str, Any]) -> None:
+def _write(settings: dict[str, Any], clock: str) -> None:
     package = bundled_package()
     variables = {f"resequencer__{name}": value for name, value in settings.items()}
     listed = yaml.safe_dump(variables, sort_keys=False, allow_unicode=True, width=1000)
     profile = (package / "profiles.yml").read_text(encoding="utf-8")
     texts = (
-        PROJECT.format(package=VENDORED.as_posix(), settings=indent(listed, "  ")),
+        PROJECT.format(
+            package=VENDORED.as_posix(),
+            settings=indent(listed, "  "),
+            clock=clock,
+            reason=CLOCKS[clock].replace(". ", ".\n  # "),
+        ),
         profile.replace("'embedded'", "'s3'", 1)
         if settings["landing"]["path"].startswith("s3a:")
         else profile,

@@ -16,8 +16,8 @@ def date_pattern(texts: Sequence[str], share: float) -> str | None:
     dates = [found for found in map(_DATE.fullmatch, texts) if found]
     if not dates:
         return None
-    form = mode(found.group(2, 4, 5) for found in dates)
-    dates = [found for found in dates if found.group(2, 4, 5) == form]
+    form = mode(map(_form, dates))
+    dates = [found for found in dates if _form(found) == form]
     is_day_first, is_day_second = (any(12 < int(found[at]) < 32 for found in dates) for at in (1, 3))
     if len(dates) < share * len(texts) or is_day_first == is_day_second:
         return None
@@ -27,3 +27,8 @@ def date_pattern(texts: Sequence[str], share: float) -> str | None:
     if not any("." in found[0].partition(":")[2] for found in dates):
         time = time.replace("[.SSSSSSSSS]", "")
     return f"{date}{before_time}{time}" if before_time else date
+
+
+def _form(date: re.Match[str]) -> tuple[str, str | None, bool]:
+    """Its separator, the text before its time, and whether it has AM or PM."""
+    return date[2], date[4], bool(date[5])

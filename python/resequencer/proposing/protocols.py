@@ -71,7 +71,7 @@ def with_recipe(proposal: Proposal, sample: Sample, has_flags: bool) -> Proposal
     reasons = [
         *proposal.reasons,
         *_REASONS[format],
-        "The first messages wait for the bake time, so recent ones are released by a later run.",
+        "The first messages wait for the bake time, so they are released only after later ones arrive.",
         "A gap that lasts longer than the bake time is skipped.",
         f"The package's page docs/recipes/{format}.md explains these settings.",
     ]
@@ -80,15 +80,16 @@ def with_recipe(proposal: Proposal, sample: Sample, has_flags: bool) -> Proposal
 
 def _with_checksums(proposal: Proposal, sample: Sample) -> Proposal:
     """A masked log has wrong checksums in its sound messages, which must not become failures."""
-    if sample.wrong_checksums:
-        reason = (
-            f"{sample.wrong_checksums} of {len(sample.records)} messages have a wrong checksum (10),"
-            " so checksums are not checked."
-            " If the log is not masked or edited, set options.verifyChecksum to true."
-        )
-        return replace(proposal, reasons=[*proposal.reasons, reason])
-    options = proposal.landing.get("options", {}) | {"verifyChecksum": True}
-    return replace(proposal, landing=proposal.landing | {"options": options})
+    if 2 * sample.wrong_checksums <= len(sample.records):
+        return proposal
+    reason = (
+        f"{sample.wrong_checksums} of {len(sample.records)} messages have a wrong checksum (10),"
+        " so the log seems masked or edited, and checksums are not checked."
+    )
+    options = proposal.landing.get("options", {}) | {"verifyChecksum": False}
+    return replace(
+        proposal, landing=proposal.landing | {"options": options}, reasons=[*proposal.reasons, reason]
+    )
 
 
 def without_event_logs(files: Sequence[File]) -> list[File]:

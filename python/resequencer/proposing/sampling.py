@@ -23,7 +23,6 @@ from resequencer.reading.records import records_of
 MAX_FILES = 200
 MAX_RECORDS = 20_000
 MAX_CHARACTERS = 16_000_000
-VERIFIED = {"verifychecksum": "true"}
 
 
 @dataclass
@@ -50,7 +49,7 @@ def sample_of(files: Sequence[File], format: str, root: Path, options: Mapping[s
             elif format == "avro":
                 _add_avro(sample, file, count, root)
             elif format in PROTOCOLS:
-                _add_messages(sample, file, count, Settings(format, {**options, **VERIFIED}))
+                _add_messages(sample, file, count, Settings(format, options))
             else:
                 _add_texts(sample, file, count, size, Settings(format, options))
         except (BrokenFileError, NotImplementedError, OSError, ValueError, OverflowError) as error:

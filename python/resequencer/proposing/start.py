@@ -27,4 +27,4 @@ def start_of(starts: Sequence[int], is_whole: bool) -> tuple[dict[str, Any], str
         reason = "Sequences start at 1 by default, but the sample has no 1, so check start in the ruleset."
     if lower := sum(first < start for first in starts):
         reason += f" Lower numbers will be bypassed, and the sample has them in {lower:,} of its sequences."
-    return {} if start else {"start": 0}, reason
+    return {} if start and not lower else {"start": start}, reason

@@ -1,4 +1,4 @@
-"""Recognizes numbers and times in text. docs/ledger/inputs.md has the forms that a run accepts."""
+"""Recognizes numbers and times in text. docs/reference/values.md has the forms that a run accepts."""
 
 from __future__ import annotations
 
