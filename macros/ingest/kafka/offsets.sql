@@ -77,6 +77,7 @@
             'framed': contents.framed if contents else 0,
             'stored_failures': failing | selectattr('topic', 'eq', range.topic) | sum('failures'),
             'arrivals': arrivals | string,
+            'plan': {'state': {'topic_id': range.topic_id}} if range.get('topic_id') else none,
         }) -%}
     {%- endfor -%}
     {%- do return(files) -%}
@@ -234,8 +235,8 @@
 
 {% macro _kafka_manifest(arrivals) -%}
     {#-
-        The state of each partition in the manifest of `arrivals` (none on the first run): {path: {topic, partition,
-        next, modified_us, failures}}. failures counts undecodable values. next is the offset where reading continues.
+        The state of each partition in the manifest of `arrivals` (none on the first run): {path: {topic, topic_id,
+        partition, next, modified_us, failures}}. failures counts undecodable values. next is the offset where reading continues.
         It is none for a partition that a run has seen but not begun.
     -#}
     {%- if arrivals is none -%}
@@ -247,6 +248,7 @@
             file_path,
             max(place) filter (where kind = 'file') as next,
             max_by(unix_micros(file_modified_at), intake) filter (where kind = 'file') as modified_us,
+            max(get_json_object({{ 'read_state' if 'read_state' in types_of_columns(arrivals) else 'null' }}, '$.topic_id')) as topic_id,
             count_if(kind = 'unreadable') as failures
         from {{ arrivals }}
         where kind in ('file', 'unreadable') and file_path rlike '^[A-Za-z0-9._-]+-[0-9]+$'
@@ -258,6 +260,7 @@
         {%- set topic, partition = row.file_path.rsplit('-', 1) -%}
         {%- do manifest.update({row.file_path: {
             'topic': topic,
+            'topic_id': row.topic_id,
             'partition': partition,
             'next': none if row.next is none else row.next | int,
             'modified_us': none if row.modified_us is none else row.modified_us | int,

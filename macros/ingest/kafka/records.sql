@@ -213,6 +213,8 @@
         ) -%}
     {%- endif -%}
     {%- do options.update({'kafka.isolation.level': level}) -%}
+    {#- Kafka's own consumer matches whole names, but Spark would search within them. -#}
+    {%- do options.update(subscribepattern='^(?:' ~ options.subscribepattern ~ ')$') if 'subscribepattern' in options -%}
 
     {#- Kafka refuses a limit for a call that is below the limit for one request, which is 30 seconds by default. -#}
     {%- if options.get('kafka.default.api.timeout.ms', '') | int(30000) < 30000 -%}

@@ -2,7 +2,7 @@
     {#-
         The partitions of a landing that exist now, in order of path: [{path, topic, partition}].
         path is topic-partition, as Kafka writes it.
-        Where the adapter can ask Kafka, each also has begin, end, high and since (kafka.py).
+        Where the adapter can ask Kafka, each also has topic_id, begin, end, high and since (kafka.py).
     -#}
     {%- set named = _kafka_named_topics(landing) -%}
     {%- set topics = none if named is none else named | list -%}
@@ -98,6 +98,14 @@
     {%- set matched = 'subscribePattern matches ' ~ (topics | join(', ') or 'no topic') -%}
 
     {%- do _check_first_kafka_read(landing, missing) if not manifest -%}
+    {%- do _check_partial_matches(landing, missing) if named is none -%}
+    {%- for one in partitions if one.get('topic_id') and manifest.get(one.path, {}).get('topic_id') not in [none, one.topic_id] -%}
+        {%- do setting_error(
+            landing.setting,
+            'cannot be read: the topic ' ~ one.topic ~ ' was deleted and created again, so its offsets mean other records',
+            'give the new topic another name, or begin a new lake'
+        ) -%}
+    {%- endfor -%}
 
     {%- for topic in missing -%}
         {%- do exceptions.warn(
@@ -111,6 +119,22 @@
     {%- if named is none and (added or not manifest) -%}
         {%- do log('resequencer, ' ~ matched ~ (' (new: ' ~ added | join(', ') ~ ')' if manifest else ''), info=true) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _check_partial_matches(landing, missing_topics) -%}
+    {#- Up to release 0.8.0, a pattern also matched a part of a name. Such a topic must not be dropped in silence. -#}
+    {%- set pattern = lowercase_options(landing).subscribepattern -%}
+    {%- set query -%}
+        select topic from (select explode(array({{ text_literals(missing_topics) }})) as topic)
+        where topic rlike {{ sql_text(pattern) }} and not topic rlike {{ sql_text(kafka_options(landing).subscribepattern) }}
+    {%- endset -%}
+    {%- for row in (run_query(query).rows if missing_topics else []) -%}
+        {%- do setting_error(
+            landing.setting ~ '.options.subscribePattern',
+            'must match a whole name, so it no longer selects the topic ' ~ row[0] ~ ', which the lake has read',
+            "write '.*(?:" ~ pattern ~ ").*' to go on reading it, or '^(?:" ~ pattern ~ ")$' to leave it out"
+        ) -%}
+    {%- endfor -%}
 {%- endmacro %}
 
 {% macro _check_first_kafka_read(landing, missing_topics) -%}

@@ -240,7 +240,8 @@ def test_holes_and_deleted_topics_stop_no_run_but_lost_records_do(
 def test_a_pattern_with_a_starting_time_and_quiet_partitions(
     project: Project, broker: Broker, way: str
 ) -> None:
-    timed, mirror = f"{way}-timed", f"dr.{way}-timed"
+    timed, mirror = f"{way}-timed", f"{way}-timer"
+    broker.create(f"dr.{timed}", 1)
     broker.create(timed, 2)
     since_ms = int(time.time() * 1000)
     broker.send(timed, (0, "a", "too early"), (1, "b", "too early"), at_ms=since_ms - 1)
@@ -254,6 +255,22 @@ def test_a_pattern_with_a_starting_time_and_quiet_partitions(
     broker.send(timed, (1, "b", "in time"))
     assert f"subscribePattern matches {', '.join(sorted([mirror, timed]))} (new: {mirror})" in ingest(project)
     assert read(project) == sorted([(f"{mirror}-0", 0), (f"{timed}-0", 1), (f"{timed}-1", 1)])
+
+    # Release 0.8.0 could read these topics by a part of their names.
+    partial = broker.landing(subscribePattern="-time.", **options)
+    assert f"no longer selects the topic {timed}" in refusal(project, landing=partial)
+
+
+def test_a_topic_that_was_created_again_stops_the_run(project: Project, broker: Broker) -> None:
+    project.variables["landing"] = broker.landing(subscribe="reborn")
+    project.start_spark()
+    broker.create("reborn", 1)
+    broker.send("reborn", (0, "a", "old"))
+    ingest(project)
+    broker.delete("reborn")
+    broker.create("reborn", 1)
+    broker.send("reborn", (0, "a", "first"), (0, "a", "second"))
+    assert "the topic reborn was deleted and created again" in refusal(project)
 
 
 def test_wrong_options_are_named(project: Project, broker: Broker, call_macro: Callable[..., Any]) -> None:

@@ -20,6 +20,7 @@ class Partition(TypedDict):
 
     Attributes:
         topic: Its topic.
+        topic_id: The id that tells the topic from an earlier one with its name. Old brokers have none.
         partition: Its number.
         begin: The earliest offset that Kafka still has.
         end: The offset after the last readable record. With `read_committed`, the last stable offset.
@@ -28,6 +29,7 @@ class Partition(TypedDict):
     """
 
     topic: str
+    topic_id: str | None
     partition: int
     begin: int
     end: int
@@ -55,7 +57,7 @@ def list_partitions(jvm: Any, options: Mapping[str, str], topics: Sequence[str] 
         admin = _admin(jvm, options)
         try:
             names = _matching(jvm, admin, options["subscribepattern"]) if topics is None else topics
-            return _with_offsets(jvm, admin, options, _described(jvm, admin, names))
+            return _with_offsets(jvm, admin, options, *_described(jvm, admin, names))
         finally:
             admin.close(jvm.java.time.Duration.ZERO)
     except Py4JJavaError as error:
@@ -83,10 +85,12 @@ def _matching(jvm: Any, admin: Any, pattern: str) -> list[str]:
     return [name for name in admin.listTopics().names().get().toArray() if compiled.matcher(name).find()]
 
 
-def _described(jvm: Any, admin: Any, topics: Collection[str]) -> dict[tuple[str, int], Any]:
-    """Java's TopicPartition by topic and number. Unknown and internal topics are left out."""
+def _described(
+    jvm: Any, admin: Any, topics: Collection[str]
+) -> tuple[dict[tuple[str, int], Any], dict[str, str]]:
+    """Java's TopicPartition by topic and number, and the topics' ids, without unknown or internal topics."""
     answers = admin.describeTopics(jvm.java.util.HashSet(list(topics))).topicNameValues()
-    partitions = {}
+    partitions, ids = {}, {}
     for topic in topics:
         try:
             description = answers[topic].get()
@@ -94,13 +98,19 @@ def _described(jvm: Any, admin: Any, topics: Collection[str]) -> dict[tuple[str,
             if _root_cause(error).getClass().getName() == _UNKNOWN_TOPIC:
                 continue
             raise
+        if not description.topicId().equals(jvm.org.apache.kafka.common.Uuid.ZERO_UUID):
+            ids[topic] = description.topicId().toString()
         for number in range(0 if description.isInternal() else description.partitions().size()):
             partitions[topic, number] = jvm.org.apache.kafka.common.TopicPartition(topic, number)
-    return partitions
+    return partitions, ids
 
 
 def _with_offsets(
-    jvm: Any, admin: Any, options: Mapping[str, str], partitions: Mapping[tuple[str, int], Any]
+    jvm: Any,
+    admin: Any,
+    options: Mapping[str, str],
+    partitions: Mapping[tuple[str, int], Any],
+    ids: Mapping[str, str],
 ) -> list[Partition]:
     clients = jvm.org.apache.kafka.clients.admin
 
@@ -121,6 +131,7 @@ def _with_offsets(
     return [
         Partition(
             topic=key[0],
+            topic_id=ids.get(key[0]),
             partition=key[1],
             begin=begin[key],
             end=end[key],
