@@ -56,7 +56,7 @@ vars:
   resequencer__arrivals_cursor: null
   # The partition columns, if the cursor increases only within a partition.
   resequencer__arrivals_cursor_by: null
-  # How far below the newest cursor value to look for late rows.
+  # How far below the newest cursor value to look for late rows. It limits the cost for a very large table.
   resequencer__arrivals_lookback: null
   # Where delivery outcomes arrive.
   resequencer__deliveries: null
@@ -86,9 +86,11 @@ vars:
   resequencer__max_references: null
   # Rules that merge messages from several entities into one session.
   resequencer__forwarding: null
-  # The run's clock. newest is the latest arrived_at that is not in the future.
-  resequencer__as_of: now
-  # What a full refresh of your own models does with stored rows that their input no longer has.
+  # The run's clock. newest is the latest arrived_at.
+  resequencer__as_of: null
+  # How far the clock newest may be behind the current time.
+  resequencer__max_lag: null
+  # What a full refresh does with stored rows that their input no longer has. Only a model of final verdicts can keep them.
   resequencer__expired_rows: null
   # How many ranges of skipped numbers each sequence remembers.
   resequencer__max_skipped_ranges: 1000

@@ -104,6 +104,8 @@ resequencer:
       type: spark
       server_side_parameters:
         <<: *spark
+        # Hadoop ignores the umask of the process. The bundled adapter passes that on itself.
+        spark.hadoop.fs.permissions.umask-mode: "{{ env_var('RESEQUENCER_UMASK', '077') }}"
         # A local Spark listens on loopback only, with authentication. The bundled adapter arranges that itself.
         spark.driver.defaultJavaOptions: "{{ '-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true' if env_var('RESEQUENCER_SPARK_MASTER', 'local').split('[')[0] == 'local' else '' }}"
     # A Thrift server (HiveThriftServer2). It runs only SQL.

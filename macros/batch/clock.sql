@@ -1,16 +1,10 @@
 {% macro run_clock(previous) -%}
-    {#- The clock of this run in microseconds since 1970: resequencer__as_of, never earlier than the last run's. -#}
-    {%- set as_of = settings().as_of -%}
-    {%- if not execute -%}
-        {%- do return(0) -%}
-    {%- elif as_of == 'newest' -%}
-        {%- do return(_newest_clock(previous or {})) -%}
-    {%- endif -%}
+    {#- The clock of this run in microseconds since 1970. It is never earlier than the last run's. -#}
+    {%- if not execute -%}{%- do return(0) -%}{%- endif -%}
+    {%- set as_of = clock_choice() -%}
+    {%- if as_of == 'newest' -%}{%- do return(_newest_clock(previous or {})) -%}{%- endif -%}
 
-    {%- set moment = 'current_timestamp()' if as_of == 'now' else as_utc_timestamp(sql_text(as_of)) -%}
-    {%- set query -%}
-        select cast(unix_micros({{ moment }}) as string)
-    {%- endset -%}
+    {%- set query = 'select cast(unix_micros(' ~ ingest_time() ~ ') as string)' -%}
     {%- set clock = (run_query(query).rows if as_of == 'now' else cached_rows(query))[0][0] -%}
 
     {%- if clock is none -%}
@@ -33,60 +27,93 @@
     {%- do return(clock | int) -%}
 {%- endmacro %}
 
+{% macro clock_choice(find=none) -%}
+    {#-
+        resequencer__as_of with its default. Records with their own times may land long after them, so the clock then follows those times.
+        `find` is a macro that gives a model's relation.
+    -#}
+    {%- set checked = settings() -%}
+    {%- if checked.clock is not none or checked.max_lag_us is not none -%}{%- do return(checked.clock or 'newest') -%}{%- endif -%}
+    {%- set is_stamped = _are_arrivals_stamped(find or readable_relation) -%}
+    {%- do _refuse_silent_timers() if is_stamped is false and flags.WHICH in ['run', 'build'] -%}
+    {%- do return('now' if is_stamped else 'newest') -%}
+{%- endmacro %}
+
+{% macro _are_arrivals_stamped(find) -%}
+    {#- Whether a run sees every record whose arrival time has passed. It is none until the first record has shown that. -#}
+    {%- set checked = settings() -%}
+    {%- set stamp = '(?i)(_raw)?_ingested_at|_file_modified_at|(current_timestamp|now)[ ()]*' -%}
+    {%- if checked.arrivals_relation is none and checked.landing.format == 'kafka' -%}
+        {%- do return(true) -%}
+    {%- elif 'arrived_at' in checked.columns or checked.arrivals_relation is not none or checked.landing.format == 'table' -%}
+        {%- do return(modules.re.fullmatch(stamp, checked.columns.get('arrived_at') | string | trim) is not none) -%}
+    {%- endif -%}
+
+    {%- set arrivals = find('resequencer__arrivals') -%}
+    {%- if arrivals is none -%}{%- do return(none) -%}{%- endif -%}
+    {%- if 'is_timed_by_file' not in types_of_columns(arrivals) -%}{%- do return(false) -%}{%- endif -%}
+    {#- An empty file is untimed, too. The manifest's rows outlast the retention of records. -#}
+    {%- set query -%}
+        select min(is_timed_by_file is true) from {{ arrivals }} where kind = 'file' and file_size is distinct from 0
+    {%- endset -%}
+    {%- set found = run_query(query).rows[0][0] -%}
+    {%- do return(none if found is none else true if found else false) -%}
+{%- endmacro %}
+
+{% macro _refuse_silent_timers() -%}
+    {#- These settings act when no message comes, and a clock that follows the data then stands still. -#}
+    {%- set checked, used = settings(), [] -%}
+    {%- for name in ['deliveries', 'actions', 'resend'] if checked[name] is not none -%}{%- do used.append('resequencer__' ~ name) -%}{%- endfor -%}
+    {%- for field, name in {'session_us': 'session_timeout', 'expire_us': 'expire_after', 'partial_us': 'partial_after'}.items() -%}
+        {%- do used.append(name) if has_mode(field) -%}
+    {%- endfor -%}
+    {%- if used -%}
+        {%- do setting_error(
+            'resequencer__as_of',
+            'is not set, so the clock is the newest arrival. But ' ~ used[0] ~ ' must also act while no message arrives',
+            "add `resequencer__as_of: now` if messages land as they arrive. If your loader can lag, add a limit above its longest delay"
+            ~ ' instead, such as `resequencer__max_lag: 2h`'
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
+
 {% macro _newest_clock(previous) -%}
     {#-
-        The clock for `resequencer__as_of: newest`, in microseconds since 1970. It is the newest landed arrival time
-        that is not in the future, and never earlier than the previous clock. Without any arrival it is a time before
-        all others, so nothing is due. Earlier runs have already considered their own arrivals, except those that were
-        in the future then and still wait.
+        The newest arrival among the new records, but at most resequencer__max_lag behind the current time. A time that is in the future
+        when its record lands never counts. Without any arrival, the clock is a time before all others, so nothing is due.
     -#}
-    {%- set earliest_us = -62135424000000000 -%}
-    {%- set before_us = previous.get('clock_us', earliest_us) -%}
     {%- set records = readable_relation('stg_resequencer__records') -%}
-    {%- set is_ingested = settings().arrivals_relation is none -%}
-    {%- if records is none or (is_ingested and readable_relation('resequencer__arrivals') is none) -%}
-        {%- do return(before_us) -%}
-    {%- endif -%}
-
-    {%- set after = previous.get('arrivals_to') -%}
+    {%- set is_ingested, after = settings().arrivals_relation is none, previous.get('arrivals_to') -%}
+    {%- set has_records = records is not none and not (is_ingested and readable_relation('resequencer__arrivals') is none) -%}
     {%- set query -%}
-        select cast(max(us) as string)
-        from (
-            select unix_micros(arrived_at) as us
-            from {{ records }}
-            {%- if after is not none and is_ingested %}
-            where intake > {{ after }}
-            {%- elif after is not none %}
-            where intake_cursor >= {{ _lowest_reread_cursor(after) }}
-            {%- endif %}
-            {%- if previous.get('number') is not none %}
-            union all
-            {{ _arrival_times_after_clock(previous.number) }}
-            {%- endif %}
-        ) as arrivals
-        where us <= unix_micros(current_timestamp())
+        select cast(greatest(
+            {{ previous.get('clock_us', -62135424000000000) }},
+            unix_micros(current_timestamp()) - {{ settings().max_lag_us | tojson }},
+            {{ passed_arrival('arrived_at') if has_records else 'null' }}
+        ) as string)
+        {%- if has_records %}
+        from {{ records }}
+        {%- if after is not none %}
+        where {{ 'intake > ' ~ after if is_ingested else 'intake_cursor > ' ~ cursor_literal(after) }}
+        {%- endif %}
+        {%- endif %}
     {%- endset -%}
-
-    {%- set newest = run_query(query).rows[0][0] -%}
-    {%- do return([before_us, newest | int if newest is not none else before_us] | max) -%}
+    {%- do return(run_query(query).rows[0][0] | int) -%}
 {%- endmacro %}
 
-{% macro _lowest_reread_cursor(after) -%}
-    {#- A literal of the lowest cursor that a run reads. Rows may be found a little below the cursor `after`, too. -#}
-    {%- set least_by_kind = {'timestamps': -62135596800000000, 'dates': -719162} -%}
-    {%- set least = least_by_kind.get(arrival_position_kind(), -9223372036854775808) -%}
-    {%- do return(cursor_literal([after - lookback_distance(), [least, after] | min] | max)) -%}
-{%- endmacro %}
-
-{% macro _arrival_times_after_clock(number) -%}
-    {#- A query of the arrival times that were in the future for the batch `number`. -#}
-    {%- if has_subscriptions() -%}
-        select moment.us
-        from {{ readable_relation('resequencer__messagebox') }}
-        where disposition = 'after_clock' and batch_group = {{ number }}
-    {%- else -%}
-        select unix_micros(arrived_at)
-        from {{ ledger_relation() }}
-        where disposition = 'pending' and reason = 'after_clock' and batch_group = {{ number }}
-    {%- endif -%}
+{% macro note_on_quiet_clock(ledger, batch_number) -%}
+    {#- A sentence on the messages whose wait would be over by the current time, or none. -#}
+    {%- if clock_choice() != 'newest' -%}{%- do return(none) -%}{%- endif -%}
+    {%- set query -%}
+        select count(*) from {{ ledger }}
+        where disposition = 'pending' and batch_group = {{ batch_number }} and coalesce(due_at, waits_until) <= current_timestamp()
+    {%- endset -%}
+    {%- set count = run_query(query).rows[0][0] | int -%}
+    {%- do return(none if not count else
+        counted(count, 'held message waits', 'held messages wait') ~ ' only for a newer arrival, which moves the clock. ' ~ (
+            'If the input is quiet, resequencer__max_lag ends the wait.' if settings().max_lag_us is not none
+            else "If the input can fall quiet, set resequencer__max_lag above your loader's longest delay."
+            ~ ' If it is complete, set resequencer__as_of: now.'
+        )
+    ) -%}
 {%- endmacro %}

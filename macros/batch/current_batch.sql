@@ -49,8 +49,6 @@
     {%- endif -%}
 
     {%- if table is not none -%}
-        {#- Later commits are left to the next run. -#}
-        {%- do batch.update({'arrivals_version': table_version(table)}) -%}
         {%- do warn_of_rows_without_cursor(table, settings().arrivals_cursor, table_fields(table)) -%}
     {%- endif -%}
     {%- set new = _extend_batch_to_new_rows(batch, last, arrivals, inputs) -%}
@@ -58,10 +56,11 @@
 
     {%- do batch.update({'is_idle': _is_idle_batch(batch, last, new, ledger)}) -%}
     {%- if batch.is_idle -%}
-        {%- do log(
-            'resequencer: nothing new and nothing due (batch ' ~ batch.previous ~ ' is still the newest)',
-            info=flags.WHICH in ['run', 'build'] and not is_empty_run()
-        ) -%}
+        {%- set is_run = flags.WHICH in ['run', 'build'] and not is_empty_run() -%}
+        {%- do log('resequencer: nothing new and nothing due (batch ' ~ batch.previous ~ ' is still the newest)', info=is_run) -%}
+        {%- for note in [is_run and note_on_quiet_clock(ledger, batch.previous)] if note -%}
+            {%- do log('resequencer: ' ~ note, info=true) -%}
+        {%- endfor -%}
     {%- else -%}
         {%- set carried = carried_count(ledger, batch.previous) -%}
         {%- do batch.update({'has_closed': carried.closed > 0}) -%}
@@ -87,7 +86,6 @@
         'is_rebuild': is_rebuild,
         'has_closed': false,
         'looks_back': false,
-        'arrivals_version': none,
     } -%}
 
     {#- With subscriptions, the batch takes the routed messages and the clock of their routing. -#}
@@ -108,7 +106,11 @@
         'arrivals_to': ([new.arrivals.intake, batch.arrivals_to] | reject('none') | list or [none]) | max,
         'inputs_to': ([new.inputs.intake, batch.inputs_to] | reject('none') | list or [none]) | max,
     }) -%}
-    {%- do batch.update(find_late_rows(batch, last.get('arrivals_version'))) -%}
+    {%- do batch.update(find_late_rows(batch)) -%}
+    {%- if batch.get('newest_found_us') and batch.newest_found_us > batch.clock_us and clock_choice() == 'newest' -%}
+        {%- do batch.update(clock_us=batch.newest_found_us) -%}
+        {%- do context.update({'_resequencer_bake_periods': bake_periods(model_relation('resequencer__ledger'), batch)}) -%}
+    {%- endif -%}
     {%- do return(new) -%}
 {%- endmacro %}
 
@@ -182,7 +184,6 @@
         'has_finds': has_finds,
         'lowest': 1,
         'highest': 0,
-        'again_from': 0,
         'since': 0,
         'missed_by': 9223372036854775807,
     } -%}

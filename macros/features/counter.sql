@@ -26,3 +26,9 @@
     {%- endif -%}
     {%- do return(run_query('select cast(coalesce(max(counting_run), 0) + 1 as string) from ' ~ relation).rows[0][0] | int) -%}
 {%- endmacro %}
+
+{% macro counted_columns(relation) -%}
+    {#- The columns that a table of numbered messages has copied from its input, as a select list. -#}
+    {%- set names = types_of_columns(relation) | reject('in', ['sequence_number', 'counting_run']) | list -%}
+    {%- do return(named_columns(names).values() | join(', ')) -%}
+{%- endmacro %}

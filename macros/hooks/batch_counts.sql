@@ -8,12 +8,14 @@
         {%- set counts = run_query(_verdict_counts(batch)).rows -%}
         {%- set new = counts | selectattr('is_new') | list -%}
         {%- do _warn_of_padded_ids(batch) if counts | selectattr('padded_count') | list -%}
+        {%- do _warn_of_restarts(batch) if 'bypass' in new | map(attribute='disposition') -%}
         {%- do warn_of_unidentified_restarts(this, batch.number) if has_mode('declared_by') -%}
 
         {%- set arrived = _total(new) - _total(counts | rejectattr('is_new')) -%}
         {%- set lines = ['{:,} arrived: {}'.format(arrived, _outlet_counts_text(new))] -%}
         {%- do lines.append(_landed_late_text(new)) if _total(new, 'late_count') -%}
         {%- do lines.append(_commonest_failure_text(batch)) if 'failure' in new | map(attribute='disposition') -%}
+        {%- do lines.extend([note_on_quiet_clock(this, batch.number)] | select) if 'pending' in new | map(attribute='disposition') -%}
 
         {%- do run_cache().update(batch_counts={'batch': batch.number, 'lines': lines}) -%}
         {%- do log_progress('batch ' ~ batch.number ~ ' is committed') -%}
@@ -118,6 +120,27 @@
             ~ ' differ only by surrounding spaces, so they are ordered apart.'
             ~ ' Fix: set resequencer__columns.sequence_id to trim('
             ~ settings().columns.get('sequence_id', 'sequence_id') ~ '), and run once with --full-refresh.'
+        ) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _warn_of_restarts(batch) -%}
+    {#- A copy is compared only with a held message, so a sender that counts from the start again looks like a replay. -#}
+    {%- set query -%}
+        select order_group, sequence_id, max(head.bypassed_in_a_row) as bypassed
+        from {{ this }}
+        where batch_group = {{ batch.number }} and disposition in ('head', 'closed', 'bypass')
+        group by order_group, sequence_id
+        having bypassed >= 10 and max(disposition = 'bypass')
+        order by bypassed desc, sequence_id
+        limit 1
+    {%- endset -%}
+
+    {%- for row in all_rows(query) -%}
+        {%- do exceptions.warn(
+            'resequencer: The last {:,} messages of {} / {} were all bypassed, so its sender may have restarted its numbers.'.format(
+                row.bypassed, row.order_group, printable(row.sequence_id[:200])
+            ) ~ ' Fix: add a boot id to group_by, or set restart or reopen (see ' ~ manual_page('ledger/ordering-options') ~ '#restarts).'
         ) -%}
     {%- endfor -%}
 {%- endmacro %}

@@ -4,7 +4,7 @@
         nothing, and reads no records except the new ones of a topic.
           marks   per input setting, a text that changes when new data lands (_input_fingerprint)
           is_due  whether a timer has expired
-        is_due uses the current time. Any other clock moves only when data lands, or never.
+        is_due uses the current time, less resequencer__max_lag. Any other clock moves only when data lands, or never.
     -#}
     {%- if execute -%}
         {%- do log({'marks': _input_fingerprints(), 'is_due': _is_work_due()} | tojson, info=true) -%}
@@ -41,14 +41,15 @@
     {%- do timers.append(due_times(ledger, last)) if last is not none -%}
     {%- do timers.append(_messagebox_due_times(routed.number)) if routed is not none -%}
     {%- do timers.append(_resend_due_times(requests)) if requests is not none -%}
+    {%- set lag_us = {'now': 0, 'newest': checked.max_lag_us}.get(clock_choice(uncached_model_relation)) -%}
     {%- set first_due -%}
         select 1
         from ({{ timers | join(' union all ') }}) as moments (us)
-        where us <= unix_micros(current_timestamp())
+        where us <= unix_micros(current_timestamp()) - {{ lag_us }}
         limit 1
     {%- endset -%}
 
-    {%- set due = run_query(first_due).rows if timers and checked.as_of == 'now' else [] -%}
+    {%- set due = run_query(first_due).rows if timers and lag_us is not none else [] -%}
     {%- do return(due | length > 0 or (last is not none and has_backlog(ledger, last.number))) -%}
 {%- endmacro %}
 

@@ -116,7 +116,7 @@
 
     {%- if checked.advice and is_empty_run() and flags.WHICH in ['run', 'build'] -%}
         {%- do setting_error(
-            'resequencer__advice', 'is true, so --empty would erase the advice', 'set it to false for this run'
+            'resequencer__advice', 'is true, so --empty or --sample would erase the advice', 'set it to false for this run'
         ) -%}
     {%- endif -%}
     {%- if checked.batch is not none and flags.WHICH in ['run', 'build'] -%}
@@ -193,8 +193,12 @@
     {%- do check_passthrough() -%}
 
     {%- do check_position_kind(model_relation('resequencer__ledger'), last) if last is not none -%}
-    {%- if has_subscriptions() and flags.WHICH in ['run', 'build'] -%}
-        {%- do check_messagebox(newest_messagebox_batch(), is_full_refresh()) -%}
+    {%- if flags.WHICH in ['run', 'build'] and not is_empty_run() -%}
+        {%- set read = newest_messagebox_batch() if has_subscriptions() else last -%}
+        {%- do check_messagebox(read, is_full_refresh()) if has_subscriptions() -%}
+        {%- if read and is_full_refresh() and checked.arrivals_relation is not none -%}
+            {%- do check_table_has_read_rows(read, routed_positions() if has_subscriptions() else none) -%}
+        {%- endif -%}
     {%- endif -%}
 {%- endmacro %}
 
@@ -213,7 +217,7 @@
     {#- Checks that the settings fit what earlier runs have stored. `last` is the ledger's previous_batch. -#}
     {%- set ledger, routed_to = model_relation('resequencer__ledger'), (last or {}).get('routed_to') -%}
     {#- With as_of: newest, the clock is computed after the ingest. -#}
-    {%- do run_clock(last) if settings().as_of != 'newest' -%}
+    {%- do run_clock(last) if clock_choice() != 'newest' -%}
 
     {%- if has_subscriptions() and not is_full_refresh() -%}
         {%- do check_rebuilt_together(model_relation('resequencer__messagebox'), routed_to) -%}

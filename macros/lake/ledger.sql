@@ -10,7 +10,7 @@
 {% macro previous_batch(ledger) -%}
     {#-
         The ledger's `current` row, or none before the first run: {number, clock_us (of the last run, even an idle one), arrivals_to,
-        inputs_to, begins_anew, order_groups, arrivals_by, arrivals_version, columns (the type of the ledger's rows)}.
+        inputs_to, begins_anew, order_groups, arrivals_by, columns (the type of the ledger's rows)}.
     -#}
     {%- if not execute or ledger is none -%}
         {%- do return(none) -%}
@@ -33,7 +33,6 @@
         'routed_to': batch.get('routed_to'),
         'order_groups': fromjson(batch.order_groups),
         'arrivals_by': batch.get('arrivals_by'),
-        'arrivals_version': batch.get('arrivals_version'),
         'columns': current[0][2],
     }) -%}
 {%- endmacro %}

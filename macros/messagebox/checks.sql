@@ -50,16 +50,7 @@
             'restore the previous value, or run once with --full-refresh, which gives all messages new uids'
         ) -%}
     {%- endif -%}
-    {%- set now = rows_at_cursor(last.arrivals_to) -%}
-    {%- if now is not none and last.get('newest_count') is not none and now > last.newest_count -%}
-        {%- do setting_error(
-            'resequencer__arrivals_cursor',
-            'is ' ~ settings().arrivals_cursor ~ ', and ' ~ (now - last.newest_count) ~ ' rows of ' ~ settings().arrivals_relation
-            ~ ' have arrived with the value that was already the newest in the previous run',
-            'use a column that is greater in every later row, as resequencer__subscriptions requires.'
-            ' Run with --full-refresh to route these rows'
-        ) -%}
-    {%- endif -%}
+    {%- do _check_no_load_is_unrouted(last) -%}
 {%- endmacro %}
 
 {% macro check_ordered_subscriptions(last, routed_to) -%}
@@ -126,4 +117,36 @@
             ' or remove delivery.'
         ) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _check_no_load_is_unrouted(last) -%}
+    {#- The MessageBox cannot route a row below its cursor, so such a row stops the run. `last` is its newest batch. -#}
+    {%- if settings().arrivals_relation is none or last.get('arrivals_to') is none -%}{%- do return(none) -%}{%- endif -%}
+    {%- set first -%}
+        select cast(if(min(batch.number) > 1, min(batch.arrivals_from) + 1, null) as string)
+        from {{ messagebox_relation() }} where disposition = 'batch'
+    {%- endset -%}
+    {%- set batch = {'highest': last.arrivals_to, 'lowest': fromjson(run_query(first).rows[0][0] or 'null')} -%}
+    {%- set query -%}
+        select cast(sum(row_count) as string)
+        from (
+            select count(*) as row_count from ({{ present_and_read_rows(batch, routed_positions()) }})
+            group by intake having min(counted) > 0
+        )
+    {%- endset -%}
+    {%- set count = run_query(query).rows[0][0] | int + [rows_at_cursor(last.arrivals_to) - last.get('newest_count', 2 ** 63), 0] | max -%}
+    {%- if count -%}
+        {%- do setting_error(
+            'resequencer__arrivals_cursor',
+            'is ' ~ settings().arrivals_cursor ~ ', and ' ~ count ~ ' rows of ' ~ settings().arrivals_relation
+            ~ ' have arrived with a value that the previous run had already reached',
+            'use a column that is greater in every later row, as resequencer__subscriptions requires.'
+            ' Run with --full-refresh to route these rows'
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro routed_positions() -%}
+    {#- A query with the position of each input row that the MessageBox has read. -#}
+    select distinct intake, place from {{ messagebox_relation() }} where disposition in ('reference', 'unroutable', 'after_clock')
 {%- endmacro %}

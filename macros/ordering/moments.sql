@@ -30,8 +30,10 @@
 {%- endmacro %}
 
 {% macro waiting_since_us() -%}
-    {#- When a message's bake time begins: on arrival, or on the arrival of the copy that it has replaced. -#}
-    coalesce(extras.baking_since_us, arrival_moment.us)
+    {#- When a message's bake time begins: on arrival, or on the arrival of the copy that it has replaced. A time key may be later. -#}
+    {%- set since_us, groups = 'coalesce(extras.baking_since_us, arrival_moment.us)', groups_that_wait_for_keys() -%}
+    {%- set is_time_key = 'order_group in ' ~ sql_texts(groups) if groups else 'false' -%}
+    {{ timer_start(since_us, time_key_us('key_value'), is_time_key, is_planned=false) }}
 {%- endmacro %}
 
 {% macro original_arrival(of='') -%}

@@ -15,3 +15,8 @@
         ],
     }) -%}
 {%- endmacro %}
+
+{% macro missing_start_error() -%}
+    'A message of ' || order_group || ' has the number 0, but its ruleset has no start.'
+                    || ' Fix: set start: 0 if your numbers begin at 0, or start: 1 to bypass such messages.'
+{%- endmacro %}

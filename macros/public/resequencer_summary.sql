@@ -35,6 +35,8 @@
             {%- endfor -%}
             {%- do lines.append('%-9s %8d   %s' | format(outlet, count.value, reasons | sort | join(', '))) -%}
         {%- endfor -%}
+        {%- set ledger = relations.resequencer__ledger -%}
+        {%- do lines.extend([note_on_quiet_clock(ledger, previous_batch(ledger).number)] | select) -%}
 
         {%- set incomplete = run_query(
             'select completeness.ruleset, completeness.sequence_id, completeness.missing_count, first_gap.range_start, first_gap.range_end,'

@@ -76,8 +76,9 @@
 {%- endmacro %}
 
 {% macro lookback_distance() -%}
-    {#- resequencer__arrivals_lookback in intake positions: whole numbers, microseconds, or days (rounded up). -#}
-    {%- set lookback = settings().arrivals_lookback -%}
+    {#- resequencer__arrivals_lookback in intake positions: whole numbers, microseconds, or days (rounded up). None is no limit. -#}
+    {%- set lookback = settings().lookback -%}
+    {%- if lookback is none -%}{%- do return(none) -%}{%- endif -%}
     {%- set by = _cursor_kind() -%}
     {%- if by == 'text' -%}{%- do return(lookback_in(lookback.text, 'string')) -%}{%- endif -%}
     {%- do return(
@@ -87,13 +88,14 @@
 
 {% macro position_below(position, by) -%}
     {#- The cursor position that is a given distance below another one, but not below the minimum of its type. -#}
+    {%- if by is none -%}{%- do return(none) -%}{%- endif -%}
     {%- set least = {'timestamps': -62135596800000000, 'dates': -719162}.get(_cursor_kind(), -9223372036854775808) -%}
     {%- do return([position - by, [least, position] | min] | max) -%}
 {%- endmacro %}
 
 {% macro check_lookback() -%}
     {#- Checks that resequencer__arrivals_lookback has the same unit as the cursor. -#}
-    {%- set lookback = settings().arrivals_lookback -%}
+    {%- set lookback = settings().lookback or {'number': 0, 'us': 0} -%}
     {%- set by = _cursor_kind() -%}
     {%- if by == 'whole numbers' and lookback.number is none -%}
         {%- do setting_error(

@@ -78,8 +78,7 @@
                           being judged. last_us is the start of the inactivity. `failing` lists the messages with unsettled failed
                           deliveries.
           batch           One run. Its bounds exclude _from and include _to. begins_anew: sequences have been reset. order_groups is JSON.
-                          arrivals_by is the kind of its positions (batch_position_kind). arrivals_version is the newest commit of a Delta
-                          arrivals table at the run's start.
+                          arrivals_by is the kind of its positions (batch_position_kind). arrivals_version is no longer filled.
           ledger          The ledger's columns. The partition columns come last, apart from the optional passthrough. `epoch` is null for
                           unordered messages. key_value is a message's key or a state's threshold, and last_key_value is a state's last key.
                           waits_until is when a pending message becomes ready. A ready message (is_ready) is final, and is released at

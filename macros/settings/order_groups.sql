@@ -67,3 +67,19 @@
     {%- endfor -%}
     {%- do return(steps) -%}
 {%- endmacro %}
+
+{% macro groups_without_start() -%}
+    {#- The names of the order groups that begin at 1 only because no ruleset says otherwise. -#}
+    {%- set rulesets = settings().rulesets | selectattr('outlink', 'none') | list -%}
+    {%- set given = rulesets | rejectattr('assumes_start') | map(attribute='order_group') | list -%}
+    {%- do return(rulesets | map(attribute='order_group') | reject('in', given) | unique | list) -%}
+{%- endmacro %}
+
+{% macro groups_that_wait_for_keys() -%}
+    {#- The names of the order groups in which a time key after its own arrival starts its timer only at that time. -#}
+    {%- set names = [] -%}
+    {%- for ruleset in settings().rulesets if ruleset.order_group in time_key_groups() and not ruleset.planned_times -%}
+        {%- do names.append(ruleset.order_group) if ruleset.mode.mode == 'baking' and not ruleset.mode.is_descending -%}
+    {%- endfor -%}
+    {%- do return(names | unique | list) -%}
+{%- endmacro %}

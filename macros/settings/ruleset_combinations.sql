@@ -57,7 +57,7 @@
         ),
         ('wrap_to', 'without wrap_at', none),
         ('key: a list of two for key_type sequence', 'without wrap_at', 'the number of values of the second part, counted from 0'),
-        ('time_pattern', 'without key_type: time', none),
+        (['time_pattern', 'planned_times'], 'without key_type: time', none),
 
         ('on_gap: wait', 'bake_time', 'which ends the wait for a missing number'),
         (['on_gap: skip', 'on_gap: stand_in', 'on_gap: suspend'], 'without bake_time', 'after which a missing number counts as a gap'),

@@ -59,6 +59,7 @@
         mode=mode_setting(setting, entry, fields),
         claim={'is_claim': fields.type == 'claim', 'id': fields.id, 'time_to_live_us': none},
         advice={},
+        assumes_start=entry.get('start') is none and fields.key_type == 'sequence' and fields.order[0] == 'ascending',
     ) -%}
     {%- if ruleset.claim.is_claim -%}
         {%- do ruleset.claim.update(time_to_live_us=fields.time_to_live) -%}

@@ -31,7 +31,6 @@
         {%- do checked.update(arrivals_relation=none) -%}
     {%- endif -%}
     {%- do checked.update(
-        arrivals_lookback=checked.arrivals_lookback or {'number': 0, 'us': 0, 'text': '0'},
         deliveries=input_setting('resequencer__deliveries', checked.deliveries),
         actions=input_setting('resequencer__actions', checked.actions),
         columns=columns_setting(checked.columns, is_stored=checked.arrivals_relation is none),

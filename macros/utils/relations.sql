@@ -42,8 +42,8 @@
 {%- endmacro %}
 
 {% macro is_empty_run() -%}
-    {#- Whether dbt runs with --empty. ref() then gives no rows. -#}
-    {%- do return(invocation_args_dict.get('empty', false)) -%}
+    {#- Whether dbt runs with --empty or --sample. The input then lacks rows, so the run writes none. -#}
+    {%- do return(resequencer.is_partial_run()) -%}
 {%- endmacro %}
 
 {% macro schema_exists(schema) -%}

@@ -25,7 +25,7 @@
             'begins_anew', {{ (batch.begins_anew or false) | tojson }},
             'order_groups', {{ sql_text(order_groups() | tojson) }},
             'arrivals_by', {{ sql_text(batch_position_kind()) }},
-            'arrivals_version', cast({{ batch.get('arrivals_version') | tojson }} as bigint){{ routed }}
+            'arrivals_version', cast(null as bigint){{ routed }}
         )
 {%- endset %}
 
@@ -49,12 +49,12 @@ union all
 select
     {{ ledger_row({
         'intake': 'intake', 'place': 'place', 'detail': 'fingerprint', 'settled_at': clock,
-        'disposition': "case when is_missed then 'missed' else 'found' end", 'batch_id': 'coalesce(found_by, ' ~ number ~ ')'
+        'disposition': "'found'", 'batch_id': 'found_by'
     }, batch_group=number) }}
 from {{ ref('int_resequencer__lookback_rows') }}
-where found_by is not null or is_missed
+where found_by is not null
 union all
--- For these missed rows only the count is known.
+-- For missed rows only the count is known.
 select
     {{ ledger_row({'intake': 'intake', 'settled_at': clock, 'disposition': "'missed'", 'batch_id': number}) }}
 from (

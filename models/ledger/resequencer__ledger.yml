@@ -38,7 +38,7 @@ models:
       | `batch` | batch: `batch` | kept |
       | `current` | the newest batch, for readers; it has its own partition, on which two concurrent runs conflict | replaced |
       | `found` | row of an existing table that was found late: its position, and its fingerprint in `detail` | kept |
-      | `missed` | row of an existing table that appeared too late to be read | kept |
+      | `missed` | row of an existing table that cannot be told from a changed row | kept |
 
       A kept row is written once, and stays until `resequencer__retain` deletes it. A row marked "newest batch" is copied from batch
       to batch as long as it applies, so only the copy in the newest batch is valid.

@@ -65,6 +65,10 @@ checked as (
         case
             when not {{ occupies_number() }} then null
             when not is_orderable or (rejected_as is not null and not is_doubtful) then rejected_as
+            {%- if groups_without_start() %}
+            when position < start_position and sequence_number = 0 and order_group in {{ sql_texts(groups_without_start()) }}
+                then raise_error({{ missing_start_error() }})
+            {%- endif %}
             when position < start_position then 'before_start'
             when is_contradictory then 'last_conflict'
             when announced_last <> last.position and (not is_doubtful or arrival_moment >= last.known_at) then 'last_conflict'

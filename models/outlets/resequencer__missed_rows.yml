@@ -4,9 +4,9 @@ anchors:
 models:
   - name: resequencer__missed_rows
     description: >
-      Counts the rows of resequencer__arrivals_relation that appeared too late to be read: more than resequencer__arrivals_lookback
-      below the newest cursor. They are detected down to ten times that distance, and at any distance in a Delta table. They get no
-      verdict until a --full-refresh. One row is one cursor value, across all partitions of resequencer__arrivals_cursor_by. The
+      Counts the rows of resequencer__arrivals_relation that a run cannot tell from changed rows with the same cursor value. They get no
+      verdict until they are loaded with a new cursor value, or until a --full-refresh.
+      One row is one cursor value, across all partitions of resequencer__arrivals_cursor_by. The
       view is empty if the input is files.
     access: public
     config:
@@ -24,5 +24,5 @@ models:
       - name: first_seen_at
         data_type: timestamp
         description: >
-          The clock of the run that noticed the first of these rows (UTC). With resequencer__arrivals_cursor_by and as_of newest, it
+          The clock of the run that noticed the first of these rows (UTC). With resequencer__arrivals_cursor_by and the clock newest, it
           is the real time of that run.

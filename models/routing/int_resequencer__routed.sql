@@ -99,9 +99,11 @@ numbered as (
             when arrived_at_text rlike '^[0-9]+([.][0-9]+)?$'
                 then '. Fix: name its unit in resequencer__columns.arrived_at, as in timestamp_millis(x) or timestamp_seconds(x)'
             when arrived_at_text rlike '^[0-9]{1,2}[./-][0-9]{1,2}[./-][0-9]{2}'
-                then
-                    '. Fix: name the order of day and month in resequencer__columns.arrived_at, as in to_timestamp(x, "d.M.y H:mm")'
-                    || ' or to_timestamp(x, "M/d/y h:mm a")'
+                then replace(
+                    '. Fix: name the order of day and month in resequencer__columns.arrived_at, as in to_timestamp(x, "d.M.yyyy H:mm")'
+                    || ' or to_timestamp(x, "M/d/yyyy h:mm a")',
+                    'yyyy', if(arrived_at_text rlike '^[0-9]+.[0-9]+.[0-9]{4}', 'yyyy', 'yy')
+                )
             else ''
         end as hint
     from keyed

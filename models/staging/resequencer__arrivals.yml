@@ -42,7 +42,7 @@ models:
       - name: kind
         description: >
           record, file, or unreadable: a record that could not be read, or a file that could not be read to its end. A table has two
-          more kinds. missed is a row that appeared too late. rebuilt marks a full refresh, which has read the earlier missed rows.
+          more kinds. missed is a row that cannot be told from a changed one. rebuilt marks a full refresh, which has read the earlier missed rows.
           known is a row of a view that was read before, stored again after a change of columns. It is not a message.
         data_tests:
           - not_null: {config: *unless_lean}

@@ -113,6 +113,8 @@ final as (
         case
             when not is_decoded then {{ unreadable_detail() }}
             when raised is not null then raised
+            when greatest(length(given_message_id), length(sequence_id)) > 10000
+                then 'message_id or sequence_id has more than 10,000 characters'
             when is_last_text is not null and is_last is null
                 then concat('is_last is neither true nor false: ', left(is_last_text, 200))
             when sequence_total_text is not null and coalesce(sequence_total, -1) < 0

@@ -350,6 +350,7 @@ def settings_of(ruleset: Ruleset) -> dict[str, Any]:
         "on_overflow": ruleset.on_overflow if ruleset.session_size is not None else None,
     }
     entry: dict[str, Any] = {"key_type": ruleset.key_type} | ({"reopen": True} if ruleset.reopen else {})
+    entry |= {"planned_times": True} if ruleset.key_type == "time" and not ruleset.has_time_keys else {}
     entry |= {name: f"{time}ms" for name, time in durations.items() if time is not None}
     if ruleset.auto_bake_time:
         entry |= {

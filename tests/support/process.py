@@ -93,7 +93,7 @@ class ProcessProject:
         )
 
     def _arguments(self, name: str, variables: Mapping[str, Any]) -> list[str]:
-        settings = {"landing": {"format": "json", "path": str(self.landing)}, **variables}
+        settings = {"landing": {"format": "json", "path": str(self.landing)}, "as_of": "now", **variables}
         dbt_vars = json.dumps({f"resequencer__{key}": value for key, value in settings.items()})
         folder = self.landing.parent / f"{self.schema}-{name}"
         return [

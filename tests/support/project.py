@@ -163,7 +163,8 @@ class Project:
 
     def _settings(self, variables: dict[str, Any]) -> dict[str, Any]:
         landing = {"format": self.format, "path": str(self.landing)}
-        return {"landing": landing, **self.variables, **variables}
+        # Most tests land all their records at once, with times of the past.
+        return {"landing": landing, "as_of": "now", **self.variables, **variables}
 
     def _is_parsed_with(self, settings: dict[str, Any]) -> bool:
         """Ignores the clock, which parsing never reads. dbt itself would parse again whenever a variable differs."""

@@ -1,15 +1,14 @@
-{% macro find_late_rows(batch, seen_version=none) -%}
+{% macro find_late_rows(batch) -%}
     {#-
-        Looks for unread table rows at or below the previous run's position, and warns about those that are too far
-        below it. `seen_version` is the Delta commit up to which earlier runs have looked.
+        Looks for unread table rows at or below the previous run's position.
         Returns these batch fields (docs/decisions/0019-looking-back.md):
           looks_back       whether any such row must be decided; otherwise the ledger is compiled without these steps
           lowest, highest  the range of positions with such rows (1, 0 if there are none)
-          again_from       the lowest position that is still loaded
           since            the first batch that can have read a row at or above `lowest`
           has_finds        for a rebuild or an earlier batch: rows were found late, and their batch is recorded
           missed_by        the batch that loads the rows that earlier batches missed: the rebuild itself
           found            how many such rows this batch loads
+          newest_found_us  their newest arrival
     -#}
     {%- set records = readable_relation('stg_resequencer__records') -%}
     {%- set ledger = model_relation('resequencer__ledger') -%}
@@ -18,14 +17,7 @@
     {%- endif -%}
 
     {%- set has_finds = batch.is_rebuild and _has_recorded_late_rows(ledger) -%}
-    {%- if batch.is_rebuild -%}
-        {#- A rebuild reads all rows. -#}
-        {%- set window = {'lowest': none, 'again_from': none, 'since': 0} -%}
-    {%- else -%}
-        {%- set has_commits = seen_version is not none and (batch.arrivals_version or 0) > seen_version -%}
-        {%- set added = _lowest_added_position(seen_version) if has_commits else none -%}
-        {%- set window = _lookback_window(ledger, batch, added | int if added is not none else none) -%}
-    {%- endif -%}
+    {%- set window = {'lowest': none, 'since': 0} if batch.is_rebuild else _lookback_window(ledger, batch) -%}
     {%- do window.update(
         highest=batch.arrivals_from, has_finds=has_finds, looks_back=has_finds, missed_by=batch.number, found=0
     ) -%}
@@ -35,7 +27,7 @@
         {%- do window.update(lowest=1, highest=0) -%}
     {%- else -%}
         {%- do window.update(looks_back=true, lowest=lowest | int, highest=highest | int) -%}
-        {%- do window.update(found=_count_late_rows(dict(batch, **window), records)) -%}
+        {%- do window.update(_count_late_rows(dict(batch, **window), records)) -%}
     {%- endif -%}
     {%- do return(window) -%}
 {%- endmacro %}
@@ -48,146 +40,82 @@
 {%- endmacro %}
 
 {% macro _late_position_range(batch) -%}
-    {#- The lowest and the highest position with late rows, as text. Both are none without such rows. -#}
-    {%- set query -%}
-        select cast(min(intake) as string), cast(max(intake) as string)
-        from {{ _late_row_positions(batch) }}
+    {#-
+        The lowest and the highest position at which the table has more rows than were read, as text. Both are none without such rows.
+        Each row may have its own position. So ranges of them are compared first, as in the model, which needs no large shuffle.
+    -#}
+    {%- set of_ranges -%}
+        select cast(min(low) as string), cast(max(high) as string)
+        from (
+            select min(intake) as low, max(intake) as high
+            from ({{ present_and_read_rows(batch) }})
+            group by {{ range_of_load('intake', batch.highest) }}
+            having {{ is_open_range('counted', 'intake') }}
+        )
     {%- endset -%}
-    {%- do return(run_query(query).rows[0]) -%}
+    {%- set low, high = run_query(of_ranges).rows[0] -%}
+    {%- if low is none -%}{%- do return([none, none]) -%}{%- endif -%}
+
+    {%- set of_positions -%}
+        select cast(min(intake) as string), cast(max(intake) as string)
+        from (
+            select intake from ({{ present_and_read_rows(dict(batch, lowest=low | int, highest=high | int)) }})
+            group by intake having sum(counted) > 0
+        )
+    {%- endset -%}
+    {%- do return(run_query(of_positions).rows[0]) -%}
 {%- endmacro %}
 
 {% macro _count_late_rows(batch, records) -%}
-    {#- Returns how many late rows this batch loads, and warns about the missed ones. -#}
+    {#- Returns the fields `found` and `newest_found_us`, and warns about the missed rows. -#}
     {%- set query -%}
         select
-            cast(sum(new_count) as string),
+            cast(sum(case when not is_missed then new_count end) as string),
+            cast({{ passed_arrival('if(is_missed, null, arrived_at)') }} as string),
             cast(sum(case when is_missed then new_count end) as string),
             {{ cursor_text('min(case when is_missed then intake end)') }},
             {{ cursor_text('max(case when is_missed then intake end)') }}
         from {{ late_rows(batch, records) }}
     {%- endset -%}
-    {%- set late_count, missed_count, first, last = run_query(query).rows[0] -%}
+    {%- set found, newest_us, missed_count, first, last = run_query(query).rows[0] -%}
 
     {%- if missed_count is not none -%}
         {%- set checked = settings() -%}
         {%- do log_missed_rows(missed_count, checked.arrivals_relation, checked.arrivals_cursor, first, last) -%}
     {%- endif -%}
-    {%- do return((late_count or 0) | int - (missed_count or 0) | int) -%}
+    {%- do return({'found': found | int, 'newest_found_us': fromjson(newest_us or 'null')}) -%}
 {%- endmacro %}
 
-{% macro _lookback_window(ledger, batch, added) -%}
+{% macro _lookback_window(ledger, batch) -%}
     {#-
-        The positions from which a run looks for late rows (find_late_rows): {lowest, again_from, since}.
-        `added` is the lowest position that was added to a Delta table since the previous run, if known
-        (_lowest_added_position).
-        Batches are searched from the newest back until one ends below the window, because all earlier ones do too.
-        The rows of batches that resequencer__retain has removed are unknown.
+        The positions from which a run looks for late rows: {lowest, since}. `lowest` is none if there is no limit.
+        A batch that ends below the window has no row in it. The rows of batches that resequencer__retain has removed are unknown.
     -#}
-    {%- set from, span = batch.arrivals_from, lookback_distance() -%}
-    {%- set lowest = [position_below(from, 10 * span), added] | reject('none') | min -%}
-
-    {%- set found = namespace(below=none, first=none, forgotten=none) -%}
-    {%- for reach in [128, 4096, none] -%}
-        {#- Stop once the search has covered all batches. -#}
-        {%- if found.below is none and (loop.first or loop.previtem < batch.number) -%}
-            {%- set row = run_query(_lookback_batch_bounds(ledger, batch, lowest, reach)).rows[0] -%}
-            {%- set found.below, found.first, found.forgotten = row[0], row[1], row[2] -%}
-        {%- endif -%}
-    {%- endfor -%}
-
-    {%- if found.below is none and found.first | int > 1 and found.forgotten is not none -%}
-        {%- set lowest = [lowest, found.forgotten | int + 1] | max -%}
-    {%- endif -%}
-    {%- do return({
-        'lowest': lowest,
-        'again_from': [from - span, lowest] | max,
-        'since': (found.below or 0) | int + 1,
-    }) -%}
-{%- endmacro %}
-
-{% macro _lookback_batch_bounds(ledger, batch, lowest, reach) -%}
-    {#-
-        A query over the last `reach` batches (none: all).
-        It gives the last batch that ends below `lowest`, the first batch, and the position where that one began.
-    -#}
-    select
-        cast(max(
-            case when batch.arrivals_to is null or batch.arrivals_to < {{ lowest }} then batch.number end
-        ) as string),
-        cast(min(batch.number) as string),
-        cast(min_by(batch.arrivals_from, batch.number) as string)
-    from {{ ledger }}
-    where
-        disposition = 'batch'
-        {%- if reach is not none %}
-        and batch_group > {{ batch.number - reach }}
-        {%- endif %}
-{%- endmacro %}
-
-{% macro _lowest_added_position(version) -%}
-    {#-
-        The lowest position that the commits after `version` added to a Delta table of arrivals, from the file
-        statistics in its log. OPTIMIZE adds no rows. None if nothing was added or there are no statistics.
-        Statistics cover only the first 32 columns, and are not usable with column mapping or for text.
-        Unity Catalog forbids reading the log.
-    -#}
-    {%- set checked = settings() -%}
-    {%- set type = record_fields()[checked.arrivals_cursor] -%}
-    {%- if is_text_load(type) -%}{%- do return(none) -%}{%- endif -%}
-    {%- set location = run_query('describe detail ' ~ checked.arrivals_relation).columns['location'].values()[0] -%}
-
-    {%- set minimums -%}
-        from_json(added.stats, 'minValues map<string,string>').minValues
-    {%- endset -%}
+    {%- set lowest = position_below(batch.arrivals_from, lookback_distance()) -%}
     {%- set query -%}
-        select cast(min({{ cursor_as_bigint('lowest', {'lowest': type}) }}) as string)
-        from (
-            select try_cast({{ map_field(minimums, sql_text(checked.arrivals_cursor)) }} as {{ type }}) as lowest
-            from (
-                select from_json(value, 'add struct<dataChange: boolean, stats: string>').add as added
-                from text.{{ quoted_name(location ~ '/_delta_log/*.json') }}
-                where _metadata.file_name > '{{ '%020d' | format(version) }}.json'
-            )
-            where added.dataChange
-        )
+        select
+            max(if(batch.arrivals_to is null or batch.arrivals_to < {{ lowest | tojson }}, batch.number, 0)) + 1 as since,
+            greatest({{ lowest | tojson }}, if(min(batch.number) > 1, min_by(batch.arrivals_from, batch.number) + 1, null)) as lowest
+        from {{ ledger }}
+        where disposition = 'batch'
     {%- endset -%}
-
-    {%- set found = query_or_none(query) -%}
-    {%- do return(found[0][0] if found else none) -%}
+    {%- do return(first_row(query)) -%}
 {%- endmacro %}
 
-{% macro _late_row_positions(batch) -%}
-    {#-
-        A query of the positions at which a table has more rows than were loaded: intake, new_count.
-        It reads only the cursor, and finds every position at which late_rows finds a row.
-    -#}
+{% macro present_and_read_rows(batch, read=none) -%}
+    {#- A query of the positions of the table's rows, with 1 in `counted`, and of the rows that the ledger or the query `read` has, with -1. -#}
     {%- set checked = settings() -%}
-    (
-        select
-            intake,
-            sum(counted) as new_count
-        from (
-            select
-                {{ cursor_as_bigint(checked.arrivals_cursor, record_fields()) }} as intake,
-                1 as counted
-            from {{ checked.arrivals_relation }}
-            where {{ _lookback_filter(batch, comparable_cursor()) }}
-            union all
-            select
-                intake,
-                -1 as counted
-            from {{ ledger_relation(for_rebuild=true) }}
-            where {{ _known_rows_filter(batch) }}
-        ) as compared
-        group by intake
-        having sum(counted) > 0
-    )
+    select {{ cursor_as_bigint(checked.arrivals_cursor, record_fields()) }} as intake, 1 as counted
+    from {{ checked.arrivals_relation }}
+    where {{ _lookback_filter(batch, comparable_cursor()) }} and not ({{ lacks_cursor(checked.arrivals_cursor, record_fields()) }})
+    union all
+    select intake, -1 from {{ '(' ~ read ~ ')' if read else ledger_relation(for_rebuild=true) ~ ' where ' ~ _known_rows_filter(batch) }}
 {%- endmacro %}
 
 {% macro late_rows(batch, records) -%}
     {#-
         A query of the table rows that find_late_rows has found: intake, place, known_count (how many equal rows were
-        already loaded), new_count, is_missed. `records` has intake_cursor, intake and place.
+        already loaded), new_count, arrived_at, is_missed. `records` has intake_cursor, intake, place and arrived_at.
         If loaded rows are no longer in the table, they were changed or are decoded differently.
         Then only the number of new rows at that position is known (place is null), and they count as missed.
         A rebuild loads all rows, so it misses none.
@@ -198,11 +126,8 @@
             case when changed_count = 0 then place end as place,
             case when changed_count = 0 then known_count end as known_count,
             sum(present_count - known_count) as new_count,
-            {%- if batch.is_rebuild %}
-            false as is_missed
-            {%- else %}
-            changed_count > 0 or intake < {{ batch.again_from }} as is_missed
-            {%- endif %}
+            changed_count > 0 as is_missed,
+            max(arrived_at) as arrived_at
         from (
             select
                 *,
@@ -211,12 +136,14 @@
                 select
                     intake,
                     place,
+                    max(arrived_at) as arrived_at,
                     count_if(is_present) as present_count,
                     count_if(not is_present) as known_count
                 from (
                     select
                         intake,
                         place,
+                        arrived_at,
                         true as is_present
                     from {{ records }}
                     where {{ _lookback_filter(batch) }}
@@ -224,6 +151,7 @@
                     select
                         intake,
                         place,
+                        null,
                         false as is_present
                     from {{ ledger_relation(for_rebuild=true) }}
                     where {{ _known_rows_filter(batch) }}

@@ -81,13 +81,11 @@
 {% macro _table_ranges_as_files(additions, bounds, ingest) -%}
     {#- The partitions in `additions`, {path: {count, newest}}, with their bounds in the form of new_landing_files. -#}
     {%- set bounds_by_path = dict(zip(bounds | map(attribute='path'), bounds)) -%}
-    {%- set as_of = settings().as_of -%}
-    {%- set clock = 'current_timestamp()' if as_of in ['now', 'newest'] else as_utc_timestamp(sql_text(as_of)) -%}
-    {%- set clock_us -%} unix_micros({{ clock | trim }}) {%- endset -%}
+    {%- set clock_us = 'unix_micros(' ~ ingest_time() ~ ')' -%}
 
     {%- set ranges = [] -%}
     {%- for path, addition in additions | dictsort(case_sensitive=true) -%}
-        {%- set bound = {'known': none, 'again_from': none, 'lowest': none, 'intakes': []} -%}
+        {%- set bound = {'known': none, 'lowest': none, 'intakes': []} -%}
         {%- do bound.update(bounds_by_path.get(path, {})) -%}
         {%- set newest = [addition.newest, bound.known] | reject('none') | max -%}
         {#- An ingest without rows must not count as one whose rows may have been removed (_skip_removed_rows). -#}
@@ -111,84 +109,88 @@
 
 {% macro _table_bounds(arrivals, landing) -%}
     {#-
-        The partitions of a table in the manifest of `arrivals` (none on the first run), in order of path: [{path,
-        known, again_from, lowest, intakes}]. known is the highest cursor that was read.
-        Late rows are loaded from again_from on, and counted as missed from `lowest` on.
-        intakes are the positions of the loaded rows in that range.
-        With --full-refresh there are no bounds, because the whole table is checked.
+        The partitions of a table in the manifest of `arrivals` (none on the first run), in order of path:
+          known    the highest cursor that was read
+          lowest   the lowest cursor that may have a late row. It is none with --full-refresh, which checks the whole table
+          intakes  the positions of the loaded rows from there on, or none for all
     -#}
-    {%- if arrivals is none -%}
-        {%- do return([]) -%}
-    {%- endif -%}
-
-    {%- set span = lookback_distance() -%}
-    {#- The prefix keeps a partition that looks like a number a string. -#}
+    {%- if arrivals is none -%}{%- do return([]) -%}{%- endif -%}
+    {#- The rows that resequencer__retain has removed must not look new. -#}
     {%- set query -%}
-        select
-            concat('=', file_path) as path,
-            cast(known as string) as known,
-            cast(place as string) as place,
-            cast(intake as string) as intake
-        from (
-            select *, max(place) over (partition by file_path) as known
-            from {{ arrivals }}
-            where kind = 'file'
-        )
-        where place >= cast(known as decimal(38, 0)) - {{ 10 * span }}
-        order by path, intake
+        select file_path as path, max(place) as known, max(if(has_rows is null, place, null)) as removed
+        from {{ arrivals }} as manifest
+        left join (select distinct intake, true as has_rows from {{ arrivals }} where kind in ('record', 'missed')) using (intake)
+        where kind = 'file'
+        group by file_path
     {%- endset -%}
 
-    {%- set bounds = {} -%}
-    {%- for row in run_query(query).rows -%}
-        {%- set path, known = row.path[1:], row.known | int -%}
-        {%- if path not in bounds -%}
-            {%- do bounds.update({path: {
-                'path': path, 'known': known, 'intakes': [],
-                'again_from': none if is_full_refresh() else position_below(known, span),
-                'lowest': none if is_full_refresh() else position_below(known, 10 * span),
-            }}) -%}
-        {%- endif -%}
-        {%- do bounds[path].intakes.append({'intake': row.intake | int, 'place': row.place | int}) -%}
+    {%- set bounds, span = all_rows(query) | sort(attribute='path', case_sensitive=true), lookback_distance() -%}
+    {%- for bound in bounds -%}
+        {%- set limits = [position_below(bound.known, span), none if bound.removed is none else bound.removed + 1] | reject('none') | list -%}
+        {%- do bound.update(intakes=none, lowest=limits | max if limits and not is_full_refresh() else none) -%}
     {%- endfor -%}
-
-    {%- do _skip_removed_rows(arrivals, bounds.values()) if bounds and not is_full_refresh() -%}
-    {%- do return(bounds.values() | list) -%}
+    {%- if bounds and not is_full_refresh() -%}
+        {%- do _raise_to_open_ranges(arrivals, landing, bounds) if span is none -%}
+        {%- do _add_intakes(arrivals, bounds) -%}
+    {%- endif -%}
+    {%- do return(bounds) -%}
 {%- endmacro %}
 
-{% macro _skip_removed_rows(arrivals, bounds) -%}
-    {#- Raises the bounds above the rows that resequencer__retain has removed, so that they are not checked again. -#}
+{% macro _raise_to_open_ranges(arrivals, landing, bounds) -%}
+    {#- Each row has its own offset. So ranges of them are compared first, as in the model, which needs no large shuffle. -#}
     {%- set query -%}
-        select distinct cast(intake as string)
-        from {{ arrivals }}
-        where kind in ('record', 'missed') and {{ intake_filter(bounds) }}
+        select file_path, min(low) as low
+        from (
+            select file_path, min(cursor) as low
+            from (
+                select file_path, cursor, 1 as counted from {{ table_rows(landing, bounds) }}
+                union all
+                select file_path, cursor, -1 from {{ known_table_rows(arrivals, bounds) }}
+            )
+            inner join {{ table_bounds_relation(bounds) }} using (file_path)
+            where cursor between coalesce(lowest, cursor) and known
+            group by file_path, {{ range_of_load('cursor', 'known') }}
+            having {{ is_open_range('counted', 'cursor') }}
+        )
+        group by file_path
     {%- endset -%}
-    {%- set stored_intakes = run_query(query).columns[0].values() | map('int') | list -%}
-
+    {%- set found = all_rows(query) -%}
+    {%- set open = dict(zip(found | map(attribute='file_path'), found | map(attribute='low'))) -%}
     {%- for bound in bounds -%}
-        {%- for one in bound.intakes if one.intake not in stored_intakes -%}
-            {%- do bound.update(lowest=[bound.lowest, one.place + 1] | max) -%}
-        {%- endfor -%}
-        {%- do bound.update(again_from=[bound.again_from, bound.lowest] | max) -%}
+        {%- do bound.update(lowest=[open.get(bound.path, bound.known), bound.lowest] | reject('none') | max) -%}
     {%- endfor -%}
+{%- endmacro %}
+
+{% macro _add_intakes(arrivals, bounds) -%}
+    {%- set query -%}
+        select file_path, slice(sort_array(collect_list(intake)), 1, 1001) as intakes
+        from {{ arrivals }}
+        inner join {{ table_bounds_relation(bounds) }} using (file_path)
+        where kind = 'file' and place >= lowest
+        group by file_path
+    {%- endset -%}
+    {%- set found = all_rows(query) -%}
+    {%- set intakes = dict(zip(found | map(attribute='file_path'), found | map(attribute='intakes'))) -%}
+    {%- for bound in bounds -%}{%- do bound.update(intakes=intakes.get(bound.path, [])) -%}{%- endfor -%}
 {%- endmacro %}
 
 {% macro table_bounds_relation(bounds) -%}
     {#-
-        The bounds of a table's partitions (_table_bounds) as a relation: file_path, known, again_from, lowest, newest.
+        The bounds of a table's partitions (_table_bounds) as a relation: file_path, known, lowest, newest.
     -#}
     (
         select *
         from values
             {%- for bound in bounds %}
             ({{ sql_text(bound.path) }}
-                {%- for name in ['known', 'again_from', 'lowest', 'newest'] -%}
+                {%- for name in ['known', 'lowest', 'newest'] -%}
                 , cast({{ 'null' if bound.get(name) is none else bound[name] }} as bigint)
                 {%- endfor -%}
             ){{ ',' if not loop.last }}
             {%- else %}
-            (null, null, null, null, null)
+            (null, null, null, null)
             {%- endfor %}
-            as bounds (file_path, known, again_from, lowest, newest)
+            as bounds (file_path, known, lowest, newest)
     )
 {%- endmacro %}
 
@@ -198,10 +200,12 @@
     -#}
     {%- set intakes = [] -%}
     {%- for bound in bounds -%}
-        {%- do intakes.extend(bound.intakes | map(attribute='intake')) -%}
+        {%- do intakes.extend(bound.intakes or []) -%}
     {%- endfor -%}
 
-    {%- if intakes | length > 1000 -%}
+    {%- if bounds | selectattr('intakes', 'none') | list -%}
+        intake is not null
+    {%- elif intakes | length > 1000 -%}
         intake >= {{ intakes | min }}
     {%- else -%}
         intake in ({{ intakes | join(', ') or 'null' }})
@@ -210,8 +214,7 @@
 
 {% macro _warn_of_missed_rows(landing, arrivals, ranges) -%}
     {#-
-        Warns about table rows that appeared too far below their partition's highest cursor, or that cannot be
-        identified as new. It warns once, when they are recorded.
+        Warns about table rows that cannot be identified as new. It warns once, when they are recorded.
     -#}
     {%- set query -%}
         select
@@ -224,7 +227,7 @@
     {%- set count, first, last = run_query(query).rows[0] -%}
 
     {%- if count is not none -%}
-        {%- do log_missed_rows(count, landing.relation, landing.cursor, first, last, is_unclear=is_full_refresh()) -%}
+        {%- do log_missed_rows(count, landing.relation, landing.cursor, first, last) -%}
     {%- endif -%}
 {%- endmacro %}
 

@@ -3,7 +3,7 @@
         The new rows of a table's partitions (new_table_ranges) in the form of landing_records, each as JSON.
         place increases with the cursor, and is unique within a partition. Rows also have cursor and kind:
           record   a new row
-          missed   a row that appeared too far below the highest cursor, or that cannot be identified as new
+          missed   a row that cannot be identified as new
           rebuilt  with --full-refresh, marks that earlier missed rows are now loaded
     -#}
     {%- if not ranges -%}
@@ -191,17 +191,16 @@
 {% macro late_table_rows(landing, arrivals, bounds) -%}
     {#-
         A query of the rows at or below their partition's highest cursor that are not in `arrivals`: file_path, cursor,
-        raw_record, kind (record, or missed if too far below), new_count.
+        raw_record, kind (record or missed), new_count.
         If loaded rows are no longer in the table, they were changed.
         Then only the number of new rows at that cursor is known (raw_record is null), and they count as missed.
-        For a --full-refresh, no row is too far below (again_from is null).
     -#}
     (
         select
             file_path,
             cursor,
             case when changed_count = 0 then raw_record end as raw_record,
-            case when changed_count > 0 or cursor < again_from then 'missed' else 'record' end as kind,
+            case when changed_count > 0 then 'missed' else 'record' end as kind,
             sum(present_count - known_count) as new_count
         from (
             select
@@ -221,7 +220,6 @@
         copies.file_path,
         copies.cursor,
         copies.raw_record,
-        bounds.again_from,
         count_if(copies.is_present) as present_count,
         count_if(not copies.is_present) as known_count
     from (
@@ -244,7 +242,7 @@
     ) as copies
     inner join {{ table_bounds_relation(bounds) }} as bounds
         on copies.file_path = bounds.file_path and copies.cursor <= bounds.known
-    group by copies.file_path, copies.cursor, copies.raw_record, bounds.again_from
+    group by copies.file_path, copies.cursor, copies.raw_record
 {%- endmacro %}
 
 {% macro is_still_missed(arrivals, rows_) -%}
@@ -278,19 +276,10 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro log_missed_rows(count, relation, cursor, first, last, is_unclear=false) -%}
-    {#-
-        Warns about table rows without a verdict.
-        They appeared too late, or (is_unclear) the new rows cannot be identified.
-    -#}
-    {%- set why = 'cannot be distinguished from rows that were changed or deleted after they were read' if is_unclear
-        else 'appeared too late' -%}
-    {%- set remedy = '' if is_unclear
-        else ' Fix: run with --full-refresh to load them, and use a longer lookback to find such rows in time.' -%}
-
+{% macro log_missed_rows(count, relation, cursor, first, last) -%}
     {%- do exceptions.warn(
-        'resequencer__arrivals_lookback: ' ~ count ~ ' rows of ' ~ relation ~ ' ' ~ why
-        ~ ', with ' ~ cursor ~ ' from ' ~ first ~ ' to ' ~ last
-        ~ '. They have no verdict; resequencer__missed_rows counts them.' ~ remedy
+        'resequencer__arrivals_relation: ' ~ count ~ ' rows of ' ~ relation
+        ~ ' cannot be distinguished from rows that were changed or deleted after they were read, with ' ~ cursor ~ ' from ' ~ first
+        ~ ' to ' ~ last ~ '. They have no verdict; resequencer__missed_rows counts them. Fix: load them again with a new cursor value.'
     ) -%}
 {%- endmacro %}

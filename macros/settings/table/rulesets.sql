@@ -76,11 +76,13 @@ ruleset: &ruleset
     see: ordering-options#keys, about: "`sequence` has consecutive numbers, `arrival` is first in, first out, and the others are sorted."}
   time_pattern: {kind: words, example: "yyyy-MM-dd HH:mm:ss", unset: the usual forms, see: values#times,
     about: "A Spark datetime pattern for `key_type: time`."}
+  planned_times: {kind: boolean, default: false, shared: true, see: ordering-options#sorted-keys,
+    about: "Whether a time key after its own arrival starts its timer at once."}
   max_ahead: {kind: duration, as: max_ahead_us, unordered: own, untried: the stored arrival times depend on it, unset: no limit,
     see: ordering-options#arrival-times-in-the-future, about: "The clock replaces an `arrived_at` that is further ahead of it."}
 
   start: {kind: integer, choices: [auto], default: 1, never_null: true, shared: true, tried: {}, see: ordering-options#start,
-    about: "The first number."}
+    about: "The first number. If it is not set, a number 0 stops the run."}
   start_after: {kind: duration, shared: true, gives: [mode.start_after_us], untried: it starts a sequence regardless of the bake time,
     unset: the bake time, about: "How long `start: auto` waits before it chooses the first number."}
   step: {kind: integer, least: 1, default: 1, never_null: true, shared: true, untried: the stored numbers depend on it,

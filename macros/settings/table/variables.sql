@@ -12,8 +12,8 @@ settings:
     about: "The ever-increasing column of that table: whole numbers, timestamps or dates, also as text."}
   resequencer__arrivals_cursor_by: {kind: list, each: {kind: column}, or_one: true, filled: true, unique: true, gives: [landing],
     see: inputs#partitions, about: "The partition columns, if the cursor increases only within a partition."}
-  resequencer__arrivals_lookback: {kind: distance, unset: "`0`", see: inputs#late-rows,
-    about: "How far below the newest cursor value to look for late rows."}
+  resequencer__arrivals_lookback: {kind: distance, as: lookback, unset: no limit, see: inputs#late-rows,
+    about: "How far below the newest cursor value to look for late rows. It limits the cost for a very large table."}
   resequencer__deliveries: {kind: input, deferred: true, see: deliveries,
     about: "Where delivery outcomes arrive."}
   resequencer__actions: {kind: input, deferred: true, see: deliveries#actions,
@@ -57,10 +57,12 @@ settings:
     example: "[{name: sessions, filter: EXISTS(SessionName), set: 'SessionId = {SessionName}'}]",
     about: "Rules that merge messages from several entities into one session."}
 
-  resequencer__as_of: {kind: timestamp, choices: [now, newest], default: now, never_null: true, one_run: true,
-    about: "The run's clock. `newest` is the latest `arrived_at` that is not in the future."}
+  resequencer__as_of: {kind: timestamp, choices: [now, newest], as: clock, one_run: true, see: how-it-works#the-clock,
+    unset: "`newest` if records have their own times, otherwise `now`", about: "The run's clock. `newest` is the latest `arrived_at`."}
+  resequencer__max_lag: {kind: duration, as: max_lag_us, unset: no limit, see: how-it-works#the-clock,
+    about: "How far the clock `newest` may be behind the current time."}
   resequencer__expired_rows: {kind: choice, choices: [drop, keep], one_run: true, gives: [], unset: the refresh stops,
-    about: "What a full refresh of your own models does with stored rows that their input no longer has."}
+    about: "What a full refresh does with stored rows that their input no longer has. Only a model of final verdicts can keep them."}
   resequencer__max_skipped_ranges: {kind: integer, least: 1, default: 1000,
     about: "How many ranges of skipped numbers each sequence remembers."}
   resequencer__max_undecodable: {kind: integer, least: 0, default: 1000, see: inputs#bad-records,

@@ -6,7 +6,7 @@
     told apart, so only their count matters.
 -#}
 {#- dbt compiles this step even for a batch that does not look back. Its range is then empty. -#}
-{%- set batch = dict({'lowest': 1, 'highest': 0, 'again_from': 1, 'since': 0, 'missed_by': 0, 'has_finds': false}, **current_batch()) %}
+{%- set batch = dict({'lowest': 1, 'highest': 0, 'since': 0, 'missed_by': 0, 'has_finds': false}, **current_batch()) %}
 
 with routed as (
 
@@ -62,15 +62,13 @@ final as (
     select
         routed.*,
         cast(null as string) as fingerprint,
-        cast(null as bigint) as found_by,
-        false as is_missed
+        cast(null as bigint) as found_by
     from routed
     left anti join positions on routed.intake = positions.intake
     union all
     select
         there.* except (equal_copy, copy),
-        coalesce(recorded.number, case when not overlooked.is_missed then {{ batch.number }} end) as found_by,
-        recorded.number is null and coalesce(overlooked.is_missed, false) as is_missed
+        coalesce(recorded.number, case when overlooked.intake is not null then {{ batch.number }} end) as found_by
     from there
     left join recorded
         on there.intake = recorded.intake and there.fingerprint = recorded.fingerprint and there.copy = recorded.copy

@@ -1,7 +1,7 @@
 {#-
     The model stores each row with its load, so it needs no list of the loads that it has read.
     A load is open if the input has rows in it, and they are not exactly the model's. Only open loads are matched row by row.
-    Each row may have its own load time, so loads are compared in ranges. A range is a thousandth as wide as its distance from the cursor.
+    Each row may have its own load time, so loads are compared in ranges.
     A run also stores a checksum of its input. As long as the old loads still give that checksum, none of them is open.
 -#}
 
@@ -31,7 +31,7 @@
     {#- A pre-hook runs after this macro and may bring any load. So only the query itself can compare them, as for a CTE. -#}
     {%- do cursor.update(is_split=resequencer.is_split_load(relation, rule, cursor, can_ask=false)) if cursor.load is not none -%}
     {%- if rule.lookback == 'all' and cursor.load is not none -%}
-        {%- set range = resequencer._range_of(resequencer.load_number(rule.loaded_at, cursor.input_type), cursor) -%}
+        {%- set range = resequencer.range_of_load(resequencer.load_number(rule.loaded_at, cursor.input_type), cursor.load) -%}
         {%- do cursor.update(
             unread_filter=range ~ ' in (select load_range from _open_loads)',
             open_loads=resequencer._open_loads(relation, rule, cursor)
@@ -116,7 +116,7 @@
         from (
             select
                 load_range, min(load) as low, max(load) as high, min(sign) < 0 as has_stored, sum(sign) as surplus,
-                {{ resequencer._is_open() }} as is_open
+                {{ resequencer.is_open_range('sign') }} as is_open
             from ({{ resequencer._rows_of_both(relation, rule, cursor, filter) }})
             group by load_range
         )
@@ -135,14 +135,10 @@
     _open_loads as (
 
         -- The ranges in which the input has other rows than the model.
-        select load_range from _load_checksums group by load_range having {{ resequencer._is_open() }}
+        select load_range from _load_checksums group by load_range having {{ resequencer.is_open_range('sign') }}
         {%- if cursor.is_split %} or load_range = 0{% endif %}
 
     ),
-{%- endmacro %}
-
-{% macro _is_open() -%}
-    max(sign) > 0 and (sum(sign) <> 0 or sum(sign * checksum) <> 0)
 {%- endmacro %}
 
 {% macro _identity(rule) -%}
@@ -155,7 +151,7 @@
     {%- set identity = resequencer._identity(rule) -%}
         select
             sign, load,
-            {{ resequencer._range_of('load', cursor) }} as load_range,
+            {{ resequencer.range_of_load('load', cursor.load) }} as load_range,
             {{ resequencer.row_checksum(identity) }} as checksum
         from (
             {%- for table in [relation, this] %}
@@ -169,12 +165,4 @@
             {%- endif %}
             {%- endfor %}
         )
-{%- endmacro %}
-
-{% macro _range_of(load, cursor) -%}
-    {#- The range is 0 at the cursor, -1 above it, and -2 without a load. -#}
-    {%- if load | length > 100 -%}
-        {%- do return(resequencer.with_value('_load', load, resequencer._range_of('_load', cursor))) -%}
-    {%- endif -%}
-    coalesce(if({{ load }} > {{ cursor.load }}, -1, floor(1000 * ln(1 + ({{ cursor.load }}D - {{ load }})))), -2)
 {%- endmacro %}

@@ -54,6 +54,19 @@
     shiftright(xxhash64(load{% for sql in identity %}, key_{{ loop.index }}{% endfor %}), 28)
 {%- endmacro %}
 
+{% macro range_of_load(load, cursor) -%}
+    {#- A range is a thousandth as wide as its distance from the cursor. It is 0 at the cursor, -1 above it, and -2 without a load. -#}
+    {%- if load | length > 100 -%}
+        {%- do return(resequencer.with_value('_load', load, resequencer.range_of_load('_load', cursor))) -%}
+    {%- endif -%}
+    coalesce(if({{ load }} > {{ cursor }}, -1, floor(1000 * ln(1 + (double({{ cursor }}) - {{ load }})))), -2)
+{%- endmacro %}
+
+{% macro is_open_range(sign, load=none) -%}
+    {#- Whether the input has other rows in a range than the stored ones. `sign` is 1 or -1. Rows have a `checksum`, or only a `load`. -#}
+    max({{ sign }}) > 0 and (sum({{ sign }}) <> 0 or sum({{ sign }} * {{ 'bigint(hash(' ~ load ~ '))' if load else 'checksum' }}) <> 0)
+{%- endmacro %}
+
 {% macro conditions_of_ranges(ranges, loaded_at, type) -%}
     {#- Conditions that cover the loads from `low` to `high` of each range. Ranges are joined across their smallest gaps, to at most 20. -#}
     {%- set is_text = resequencer.is_text_load(type) -%}

@@ -323,12 +323,12 @@ USED_AGAIN = [
 ]
 
 
-@Scenario({"r": {}}, messages(*USED_AGAIN, sequence_total=3))
+@Scenario({"r": {"start": 1}}, messages(*USED_AGAIN, sequence_total=3))
 def test_a_complete_sequence_stays_closed(seen):
     assert seen.released() == [(1, 1), (2, 2), (3, 3)]
 
 
-@Scenario({"r": {"reopen": True}}, messages(*USED_AGAIN, sequence_total=3))
+@Scenario({"r": {"reopen": True, "start": 1}}, messages(*USED_AGAIN, sequence_total=3))
 def test_a_sequence_whose_id_is_used_again_begins_anew(seen):
     assert seen.released() == [(1, 1), (2, 2), (3, 3), (1, 5), (2, 5), (3, 6), (1, 7), (2, 21), (3, 21)]
     assert seen.reasons("bypass") == {"s-4": "after_last", "s-0": "before_start"}

@@ -69,7 +69,8 @@ def test_messages_are_numbered_worked_on_in_parallel_and_back_in_order(
     )
     for job in (1, 2):
         if job == 2:
-            loaded += load(tmp_path / "events", 2, list("bca"))
+            # The first of these loads commits late, below the one that has been numbered.
+            loaded += load(tmp_path / "events", 0, list("bca"))
             loaded += load(tmp_path / "events", 3, list("cab"))
         project.run(*COUNTER)
         if job == 1:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import random
 from collections import Counter
 from dataclasses import dataclass, field
@@ -73,35 +74,31 @@ def test_each_row_is_read_once(project: Project) -> None:
     before = check_for_input(project, as_of=AFTER)
     assert check_for_input(project, as_of=AFTER).since(before.marks) == []
 
-    # Below the newest and beyond the lookback of none nothing is looked at; --full-refresh looks at all.
+    # A row below the newest offset is read, and a full refresh does not read it again.
     insert(project, row(0, 999, "below"))
     assert check_for_input(project, as_of=AFTER).since(before.marks) == ["arrivals landed"]
     ingest(project)
+    expected += Counter(["below"])
     assert copied(project) == expected
     project.run_again("--full-refresh", as_of=AFTER)
     ingest(project)
-    assert read(project) == copied(project) == expected + Counter(["below"])
+    assert read(project) == copied(project) == expected
 
 
 @dataclass
 class Model:
     """Which rows are read by when: one run after the other, each with all rows that are there by then."""
 
-    span: int
+    span: float
     newest: dict[int | None, int] = field(default_factory=dict)
     read: Counter[tuple[Place, str]] = field(default_factory=Counter)
-    missed: Counter[tuple[Place, str]] = field(default_factory=Counter)
 
     def run(self, there: Counter[tuple[Place, str]], rebuilds: bool = False) -> None:
-        if rebuilds:
-            self.missed.clear()
-        for one in (there - self.read - self.missed).elements():
+        for one in (there - self.read).elements():
             (partition, offset), _ = one
             below = self.newest.get(partition, offset) - offset
             if below <= self.span or rebuilds:
                 self.read[one] += 1
-            elif below <= 10 * self.span:
-                self.missed[one] += 1
         for (partition, offset), _ in there:
             self.newest[partition] = max(self.newest.get(partition, offset), offset)
 
@@ -117,8 +114,9 @@ def test_rows_at_below_and_above_the_cursor_are_read_as_they_should(
     project: Project, by: str | list[str], runs: int, seed: int
 ) -> None:
     draw = random.Random(f"{by} {seed}")
-    create(project, arrivals_lookback=2, arrivals_cursor_by=by)
-    model = Model(2)
+    lookback = 2 if seed % 2 == 0 else None
+    create(project, arrivals_lookback=lookback, arrivals_cursor_by=by)
+    model = Model(lookback or math.inf)
     there: Counter[tuple[Place, str]] = Counter()
     for number in range(runs):
         rebuilds = number == runs - 2
@@ -139,8 +137,7 @@ def test_rows_at_below_and_above_the_cursor_are_read_as_they_should(
         ingest(project, *arguments)
         model.run(there, rebuilds)
         assert copied(project) == Counter(name for _, name in model.read.elements())
-        expected = Counter(str(offset) for (_, offset), _ in model.missed.elements())
-        assert missed(project) == expected
+        assert not missed(project)
 
 
 TYPES = (
@@ -211,32 +208,25 @@ def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> 
     put(("a", "1", "11:50:00", "within"), ("a", "1", "11:49:59", "below"), ("a", "1", "10:19:59", "far below"),
         ("a", None, "07:55:00", "null again"), ("a", "/null", "07:00:00.000001", "text again"), ("a", "", "01:00:00", "empty"),
         ("1e2", "2026-01-01", "06:59:59.999999", "looks again"))  # fmt: skip
-    with project.captured_logs() as told:
-        ingest(project)
-        ingest(project)
+    ingest(project)
+    ingest(project)
     expected = Counter(
         ["first", "null", "text", "looks", "within", "null again", "text again", "empty", "looks again"]
     )
     assert copied(project) == expected
-    warned = [line for line in told if "appeared too late, with at from 2026-01-01 11:49:59" in line]
-    assert len([line for line in warned if "1 rows of" in line]) >= 1
-    ((cursor, count, seen),) = project.query(
-        "select cursor, count, first_seen_at from {s}.resequencer__missed_rows"
-    )
-    assert (cursor[:19], count, seen.astimezone(UTC).year) == ("2026-01-01 11:49:59", 1, 2100)
     paths = project.query("select distinct file_path from {s}.resequencer__arrivals")
     assert {row["file_path"] for row in paths} == {
         "topic=a/part=1", "topic=a/part=/null", "topic=a/part=%2Fnull", "topic=1e2/part=2026-01-01", "topic=a/part=",
     }  # fmt: skip
 
-    # What was missed, a --full-refresh takes in, and what no run can know of as well; then nothing is new.
+    # A full refresh reads the rows below the lookback.
     ingest(project, "--full-refresh")
     expected += Counter(["below", "far below"])
     assert copied(project) == expected
     assert not missed(project)
     put(("a", "1", "11:49:59", "below"))
     ingest(project)
-    assert (copied(project), sum(missed(project).values())) == (expected, 1)
+    assert copied(project) == expected
 
 
 @pytest.mark.long(part="histories")
@@ -295,17 +285,16 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
 
 @pytest.mark.long(part="histories")
 def test_rows_go_to_subscriptions(project: Project) -> None:
-    create(project, subscriptions=[{"name": "all", "match": "all"}], arrivals_lookback=2, rulesets=None)
+    create(project, subscriptions=[{"name": "all", "match": "all"}], rulesets=None)
     insert(project, row(0, 10), row(0, 10), row(1, 1))
     project.run("--select", "+resequencer__spool", "+resequencer__missed_rows", as_of=AFTER)
     insert(project, row(0, 10), row(0, 9), row(0, 7), row(1, 2))
     project.run("--select", "+resequencer__spool", "+resequencer__missed_rows", as_of=AFTER)
     spool = project.query("select message_id, message_uid from {s}.resequencer__spool")
     assert Counter(one["message_id"] for one in spool) == Counter(
-        ["0-10", "0-10", "0-10", "1-1", "0-9", "1-2"]
+        ["0-10", "0-10", "0-10", "1-1", "0-9", "0-7", "1-2"]
     )
-    assert len({one["message_uid"] for one in spool}) == 6
-    assert missed(project) == {"7": 1}
+    assert len({one["message_uid"] for one in spool}) == 7
 
 
 @pytest.mark.long(part="histories")

@@ -27,9 +27,8 @@ def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Proje
     ingest(project)
     insert(project, row(0, 95, "below"))
     ingest(project)
-    assert missed(project) == {"95": 1}
+    assert "below" not in copied(project)
     ingest(project, "--full-refresh")
-    assert not missed(project)
     insert(project, row(1, 101, "late"))
     ingest(project)
     expected = Counter(f"{partition}-{offset}" for partition in (0, 1) for offset in (100, 101, 102))
@@ -37,9 +36,10 @@ def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Proje
     assert copied(project) == expected
 
     # What was missed, and is gone by then: nothing is new, and nothing is missed any more.
-    insert(project, row(1, 96, "gone"))
+    project.query("update {s}.events set sequence_number = 9 where message_id = '1-102'")
+    insert(project, row(1, 102, "gone"))
     ingest(project)
-    assert missed(project) == {"96": 1}
+    assert missed(project) == {"102": 1}
     project.query("delete from {s}.events where message_id = 'gone'")
     ingest(project, "--full-refresh")
     assert not missed(project)
@@ -51,8 +51,8 @@ def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Proje
 
 @pytest.mark.long(part="sources")
 @pytest.mark.usefixtures("verdicts_only")
-def test_what_retain_has_forgotten_is_not_new_beside_a_missed_row(project: Project) -> None:
-    create(project, arrivals_lookback=2, tidy_every=2, keep_versions="0s", retain="1m")
+def test_what_retain_has_forgotten_is_not_new(project: Project) -> None:
+    create(project, tidy_every=2, keep_versions="0s", retain="1m")
     for number in range(1, 7):
         if number == 1:
             insert(project, row(0, 100), row(0, 101))
@@ -61,12 +61,11 @@ def test_what_retain_has_forgotten_is_not_new_beside_a_missed_row(project: Proje
         else:
             insert(project, row(1, number))
         (project.run if number == 1 else project.run_again)(as_of=f"2026-06-01T00:{number:02}:00Z")
-        assert missed(project) == ({"95": 1} if 2 <= number < 6 else {})
     kept = project.query(
         "select distinct get_json_object(raw_record, '$.message_id') from {s}.resequencer__arrivals where kind = 'record'"
     )
     assert {one[0] for one in kept} == {"1-5", "1-6"}
-    # Within the lookback, and above what has been forgotten.
+    # These rows are above the removed ones.
     insert(project, row(0, 103), row(1, 6, "late"))
     project.run_again(as_of="2026-06-01T00:07:00Z")
     assert read(project).keys() >= {"0-103", "late"}

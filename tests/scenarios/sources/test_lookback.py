@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import math
 import random
 from collections import Counter
 from collections.abc import Callable
@@ -30,11 +31,10 @@ MESSAGES = (
 
 @dataclass(frozen=True)
 class Kind:
-    """A kind of cursor: its type, a position as literal and as shown, and of how many positions a lookback of two is."""
+    """A kind of cursor: its type, a position as a literal, and of how many positions a lookback of two is."""
 
     type: str
     literal: Callable[[int], str]
-    shown: Callable[[int], str]
     lookback: Any
     span: int
 
@@ -48,10 +48,10 @@ def minute(at: int) -> datetime:
 
 
 KINDS = {
-    "numbers": Kind("bigint", str, str, 2, 2),
-    "dates": Kind("date", lambda at: f"date'{day(at)}'", lambda at: str(day(at)), "25h", 2),
+    "numbers": Kind("bigint", str, 2, 2),
+    "dates": Kind("date", lambda at: f"date'{day(at)}'", "25h", 2),
     "timestamps": Kind(
-        "timestamp", lambda at: f"timestamp'{minute(at):%Y-%m-%dT%H:%M:%SZ}'", lambda at: f"{minute(at):%Y-%m-%d %H:%M:%S.%f} UTC", "2m", 2
+        "timestamp", lambda at: f"timestamp'{minute(at):%Y-%m-%dT%H:%M:%SZ}'", "2m", 2
     ),
 }  # fmt: skip
 
@@ -63,11 +63,10 @@ class Model:
     A row is (position, message); rows that are equal are counted, not told apart.
     """
 
-    span: int
+    span: float
     newest: int | None = None
     clock: datetime | None = None
     read: Counter[tuple[int, str]] = field(default_factory=Counter)
-    missed: Counter[tuple[int, str]] = field(default_factory=Counter)
     counts_from: dict[str, list[datetime]] = field(default_factory=dict)
 
     def run(
@@ -77,16 +76,12 @@ class Model:
         clock: datetime,
         rebuilds: bool = False,
     ) -> None:
-        if rebuilds:
-            self.missed.clear()
-        for row in (there - self.read - self.missed).elements():
+        for row in (there - self.read).elements():
             position, name = row
             below = 0 if self.newest is None else self.newest - position
             if below <= self.span or rebuilds:
                 self.read[row] += 1
                 self.counts_from.setdefault(name, []).append(max(arrived[name], self.clock or arrived[name]))
-            else:  # however far below: the commits of the table tell
-                self.missed[row] += 1
         self.newest = max([position for position, _ in there] + [self.newest or 0])
         self.clock = clock
 
@@ -132,7 +127,7 @@ def contents(project: Project) -> dict[str, list[str]]:
     [
         ("numbers", 2, 1),
         pytest.param("timestamps", 3, 1, marks=pytest.mark.long(part="histories")),
-        pytest.param("dates", 2, 1, marks=pytest.mark.long(part="histories")),
+        pytest.param("dates", 2, 2, marks=pytest.mark.long(part="histories")),
         pytest.param("numbers", 5, 2, marks=pytest.mark.long(part="histories")),
         *(
             pytest.param(name, 8, seed, marks=pytest.mark.long(part="histories"))
@@ -146,8 +141,9 @@ def test_rows_at_below_and_above_the_cursor_count_as_they_should(
 ) -> None:
     kind = KINDS[name]
     draw = random.Random(f"{name} {seed}")
-    create(project, kind.type, arrivals_lookback=kind.lookback)
-    model = Model(kind.span)
+    is_limited = seed % 2 == 0
+    create(project, kind.type, arrivals_lookback=kind.lookback if is_limited else None)
+    model = Model(kind.span if is_limited else math.inf)
     there: Counter[tuple[int, str]] = Counter()
     arrived: dict[str, datetime] = {}
     texts = {}
@@ -175,14 +171,11 @@ def test_rows_at_below_and_above_the_cursor_count_as_they_should(
         (project.run_again if number else project.run)(as_of=said(clock))
         model.run(there, arrived, clock)
         assert messages(project) == {name: sorted(times) for name, times in model.counts_from.items()}
-        missed = {
-            row["cursor"]: row["count"] for row in project.query("select * from {s}.resequencer__missed_rows")
-        }
-        assert missed == Counter(kind.shown(at) for at, _ in model.missed.elements())
+        assert not project.query("select * from {s}.resequencer__missed_rows")
     if runs == 2:
         return
 
-    # In a rebuild each row counts as it did, and what had been missed is taken in by it: what had been decided stands.
+    # In a rebuild each row counts as it did, and it reads the rows below the lookback: what had been decided stands.
     decided = contents(project)
     clock += HOUR
     project.run_again("--full-refresh", as_of=said(clock))
@@ -250,30 +243,24 @@ def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -
 
 
 @pytest.mark.long(part="sources")
-def test_a_row_below_a_cursor_without_lookback_is_told(project: Project) -> None:
-    """What a table's commits have added is known at any depth; files that only move, or are written again, add nothing."""
+def test_a_row_far_below_the_cursor_is_read_once(project: Project) -> None:
     create(project, "bigint")
     insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 100)), ("null", "nowhere", 2, DAY_ONE))
     with project.captured_logs() as first:
-        project.run_for("ledger", "missed_rows", as_of=said(DAY_ONE + HOUR))
-    missed = "select cursor, count from {s}.resequencer__missed_rows order by cursor"
+        project.run_for("ledger", as_of=said(DAY_ONE + HOUR))
     insert(project, ("50", "late", 50, DAY_ONE), ("50", "late", 50, DAY_ONE), ("102", "m-102", 102, DAY_ONE))
     with project.captured_logs() as told:
         project.run_again(as_of=said(DAY_ONE + 3 * HOUR))
-    assert any(
-        "2 rows of" in line and "appeared too late, with position from 50 to 50" in line for line in told
-    )
-    assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
-    assert not messages(project).keys() & {"late", "nowhere"}
     # Every run tells of a row without a cursor.
     for lines in (first, told):
         assert any("1 rows of" in line and "position is null" in line for line in lines)
-    # The next run does not count them again, nor the rows of rewritten files.
+    # The next run reads neither these rows again, nor the rows of rewritten files.
     project.query("update {s}.events set sequence_number = 7 where message_id = 'm-1'")
     project.query("optimize {s}.events")
     insert(project, ("103", "m-103", 103, DAY_ONE))
     project.run_again(as_of=said(DAY_ONE + 4 * HOUR))
-    assert [tuple(row) for row in project.query(missed)] == [("50", 2)]
+    counts = {name: len(times) for name, times in messages(project).items()}
+    assert counts == {"m-1": 1, "m-100": 1, "late": 2, "m-102": 1, "m-103": 1}
 
 
 @pytest.mark.parametrize(

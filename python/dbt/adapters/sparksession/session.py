@@ -43,6 +43,8 @@ SERVED = "resequencer.served"
 """This key marks the parameters of an embedded target that `resequencer serve` runs."""
 
 _METASTORE_URL = "spark.hadoop.javax.jdo.option.ConnectionURL"
+# Hadoop sets the permissions of each file by this, and ignores the umask of the process.
+_UMASK = "spark.hadoop.fs.permissions.umask-mode"
 _DEFAULT_METASTORE = "jdbc:derby:metastore_db"
 _DERBY_DIRECTORY = re.compile(r"jdbc:derby:(?:;databaseName=)?([^;]+)")
 _DEFAULT_CONNECT_PORT = 15002
@@ -398,4 +400,11 @@ def _prepare_java(parameters: Mapping[str, str]) -> dict[str, str]:
     if folder:
         # Exit functions run in reverse order, so Java has ended by then.
         atexit.register(class_archive.keep_class_list, class_list(folder))
-    return with_java_options({**parameters, **scratch}, folder)
+    return with_java_options({_UMASK: f"{_umask():03o}", **parameters, **scratch}, folder)
+
+
+def _umask() -> int:
+    """The umask of this process. Reading it means setting it, so a strict one applies in between."""
+    mask = os.umask(0o077)
+    os.umask(mask)
+    return mask
