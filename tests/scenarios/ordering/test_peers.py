@@ -516,7 +516,7 @@ BEAM = peer(6, {
         "global",
         *((number, second, {"sequence_id": key})
           for number, second, key in [(2, 1, "id-2"), (1, 2, "id-1"), (3, 3, "id-2"), (0, 4, "id-1")]),
-        group_by="",
+        group_by="", start=1,
     ),
 })  # fmt: skip
 
