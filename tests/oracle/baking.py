@@ -126,7 +126,7 @@ class OrderedBuffer(BakingBuffer):
         elif number == self.threshold:
             if identity in self.identities_at_threshold:
                 self.reject(message, "bypass", "duplicate")
-            elif self.bake_time_us == 0:
+            elif self.bake_time_us == 0 and self.ruleset.strict_bake_time:
                 self.reject(message, "bypass", "late")
             else:
                 self.release(message, message.effective_us)

@@ -275,13 +275,14 @@ class Run:
     """One run: its clock, and its input in order of ingest position.
 
     With ``bake_time: auto``, ``bake_time_us`` applies after the previous run's clock. None means the
-    ruleset's bake time.
+    ruleset's bake time. A model's ``bake_time_overrides`` apply at that clock already, which ``is_override`` says.
     """
 
     clock_us: int
     arrivals: tuple[Arrival | Claim, ...] = ()
     bake_time_us: int | None = None
     drops: tuple[Drop, ...] = ()
+    is_override: bool = False
 
 
 @dataclass(frozen=True)

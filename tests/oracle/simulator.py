@@ -89,11 +89,24 @@ def simulate(
     drops: list[tuple[Moment, Drop, bool | None]] = []
     snapshots: list[Snapshot] = []
     clock_before: int | None = None
+
+    def repeats_id(message: Landed) -> bool:
+        """Applies ``unique_ids`` to the next message."""
+        if ruleset.unique_ids_us is None or not has_key(ruleset, message.arrival):
+            return False
+        first_us = firsts_us.get(message.arrival.message_id)
+        if first_us is not None and message.effective_us < first_us + ruleset.unique_ids_us:
+            duplicates[message.position] = Verdict("bypass", "duplicate", message.effective_us)
+            return True
+        firsts_us[message.arrival.message_id] = message.effective_us
+        return False
+
     for ingest, run in enumerate(runs):
         if clock_before is not None and run.clock_us < clock_before:
             raise ValueError("a run's clock is never earlier than the one before")
         if run.bake_time_us is not None and isinstance(buffer, Buffer):
-            buffer.change_bake_time(run.bake_time_us, None if clock_before is None else clock_before + 1)
+            from_us = None if clock_before is None else clock_before + (not run.is_override)
+            buffer.change_bake_time(run.bake_time_us, from_us)
         for arrival in run.arrivals:
             effective_us = arrival.arrived_at_us
             if clock_before is not None:
@@ -116,7 +129,8 @@ def simulate(
         dropping.sort(key=lambda one: one[0])
         waiting.sort(key=lambda message: message.event_order)
         if isinstance(buffer, WholeRunBuffer):
-            buffer.accept_run([message for message in waiting if message.effective_us <= run.clock_us])
+            arrived = [message for message in waiting if message.effective_us <= run.clock_us]
+            buffer.accept_run([message for message in arrived if not repeats_id(message)])
             waiting = [message for message in waiting if message.effective_us > run.clock_us]
         while waiting or dropping:
             if dropping and (not waiting or dropping[0][0] < waiting[0].event_order):
@@ -128,13 +142,8 @@ def simulate(
                 drops.append((at, drop, is_applied))
             elif waiting[0].effective_us <= run.clock_us:
                 message = waiting.pop(0)
-                first_us = firsts_us.get(message.arrival.message_id)
-                if ruleset.unique_ids_us is not None and has_key(ruleset, message.arrival):
-                    if first_us is not None and message.effective_us < first_us + ruleset.unique_ids_us:
-                        duplicates[message.position] = Verdict("bypass", "duplicate", message.effective_us)
-                        continue
-                    firsts_us[message.arrival.message_id] = message.effective_us
-                buffer.accept(message)
+                if not repeats_id(message):
+                    buffer.accept(message)
             else:
                 break
         buffer.fire_timers(run.clock_us)
