@@ -1,9 +1,11 @@
 {{ config(enabled=settings().lean, severity='warn', tags=['resequencer_alert']) }}
 
--- One row per sequence in which a message has waited too long for a number, a delivery or an operator, at the last run's clock.
+-- One row per sequence in which a message has waited too long for a number, a delivery or an operator.
+-- A clock that follows the data stands still while the input is quiet, so the current time counts then.
 with last_run as (
 
-    select batch.last_clock as clock from {{ ref('resequencer__ledger') }}
+    select {{ 'current_timestamp()' if settings().clock in [none, 'newest'] else 'batch.last_clock' }} as clock
+    from {{ ref('resequencer__ledger') }}
     where disposition = 'current'
 
 ),
