@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -79,6 +81,38 @@ def test_rows_before_a_deleted_one_and_another_sequence_do_not_count(spark: Spar
     assert sorted(row["number"] for row in kept.collect()) == [7, 8]
     with pytest.raises(ValueError, match="sequence is None"):
         model_advice(verdicts(spark, rows), None)
+
+
+def test_advice_per_sender_is_never_below_a_free_wait_and_becomes_a_seed(spark, tmp_path, monkeypatch):
+    """Every tenth row of `slow` is a minute late, and that of `quick` a second. Runs are 2,000 s apart."""
+    rows = [
+        (sender, *stored(number, 2 * number + delay * (number % 10 == 0), "released", None, 1 + number // 1000)[1:])
+        for sender, delay in {"slow": 62, "quick": 3}.items()
+        for number in range(1, 3000)
+    ]  # fmt: skip
+    advice = model_advice(verdicts(spark, rows), "order_id", group_by="order_id").localCheckpoint()
+    found = {row["order_id"]: row for row in advice.collect()}
+    assert (found["quick"]["basis"], found["quick"]["advised_ms"]) == ("run_interval", 20_000)
+    assert found["quick"]["predicted_late_rate"] == 0
+    assert (found["slow"]["basis"], found["slow"]["advised_ms"] // 10_000) == ("empirical", 6)
+
+    (tmp_path / "seeds").mkdir()
+    monkeypatch.chdir(tmp_path)
+    session = SimpleNamespace(table={"shop.advised_bake_time": advice}.get)
+    exec(blocks(read("docs/optional/advice.md"), "python")[1], {"spark": session})
+    assert {"order_id,bake_time_ms", "quick,20000"} < set(Path("seeds/bake_times.csv").read_text().split())
+    with pytest.raises(ValueError, match="Use columns of the sequence"):
+        model_advice(verdicts(spark, rows), "order_id", group_by="site")
+
+
+def test_the_advice_orders_by_all_parts_of_a_key(spark):
+    keys = ["struct(0 as part_1, '10' as part_2)", "struct(0 as part_1, '9' as part_2)"]
+    first, second = (
+        verdicts(spark, [stored(0, place, "released", None)]).selectExpr("*", f"{key} as _sort_key")
+        for place, key in enumerate(keys)
+    )
+    (found,) = lateness_by_ruleset(model_arrivals(first.union(second), "order_id", "", "orders")).collect()
+    assert found["max_ms"] == 1000
 
 
 def contract(model: str) -> list[tuple[str, str]]:

@@ -16,7 +16,7 @@ from resequencer.advice.late_rate import LateRate, recency_weights
 from resequencer.advice.outages import FEWEST_OUTAGES, HARMLESS, Outages, find_outages
 from resequencer.advice.tail import Tail, fit_tail
 
-Basis = Literal["empirical", "fitted_tail", "too_little_data"]
+Basis = Literal["empirical", "fitted_tail", "run_interval", "too_little_data"]
 
 FEWEST_SLICES = 8
 """The minimum number of slices for any advice."""
@@ -62,7 +62,7 @@ class Advice:
     """The advice, in milliseconds and shares of messages. Unknown values are None."""
 
     basis: Basis
-    """Observed lateness, a tail fitted beyond it, or too little data for either."""
+    """Observed lateness, a tail fitted beyond it, a longer wait that is free, or too little data."""
     advised_ms: int | None
     """The smallest bin end whose late rate meets the target with the requested confidence."""
     lower_ms: int | None
@@ -187,6 +187,15 @@ def advise(history: LatenessHistory, forget_factor: float, settings: Settings, a
     if outages is not None:
         return _with_outages(estimates, outages, replace(nothing, outage_count=outages.count), alpha)
     return _without_outages(estimates, replace(nothing, outage_count=0), alpha)
+
+
+def raised_to(free_ms: int, advice: Advice, history: LatenessHistory, settings: Settings) -> Advice:
+    """Advise a bake time that costs nothing instead of a shorter one, because it makes fewer rows late."""
+    if advice.advised_ms is None or advice.advised_ms >= free_ms:
+        return advice
+    estimates = Estimates(history.latest(settings.most_slices), advice.forget_factor, settings)
+    rate = estimates.rates(estimates.history.column_at(free_ms))
+    return replace(_empirical(estimates, advice, free_ms, rate, 1 - settings.interval), basis="run_interval")
 
 
 def advise_calm_ms(history: LatenessHistory, settings: Settings) -> int | None:

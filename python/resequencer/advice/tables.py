@@ -9,7 +9,14 @@ import pandas as pd
 
 from resequencer.advice.backtest import COLUMNS as SLICE_COLUMNS
 from resequencer.advice.backtest import backtest
-from resequencer.advice.bake_time import Advice, Settings, advise_calm_ms, best_factor, forget_scores
+from resequencer.advice.bake_time import (
+    Advice,
+    Settings,
+    advise_calm_ms,
+    best_factor,
+    forget_scores,
+    raised_to,
+)
 from resequencer.advice.cost import advise_by_cost
 from resequencer.advice.drift import has_drifted
 from resequencer.advice.history import LatenessHistory
@@ -50,6 +57,8 @@ class Asked:
     """The cost of a late message, or None if the goal is a target late rate."""
     wait_cost: float | None = None
     """What a message costs for every second it waits, in the same currency."""
+    free_ms: int = 0
+    """A bake time that delays nothing noticeably. No shorter one is advised."""
 
 
 def bake_time_tables(
@@ -85,6 +94,7 @@ def bake_time_tables(
             tested.append(slices.assign(ruleset=ruleset))
         else:
             target, advice = None, _cheapest(history, at, wanted.late_cost, wanted.wait_cost)
+        advice = raised_to(wanted.free_ms, advice, history, wanted.settings)
         calm_ms = advise_calm_ms(history, wanted.settings) if advice.has_too_few_outages else None
         where = float("nan") if advice.advised_ms is None else float(advice.advised_ms)
         wait_ms, buffered = (

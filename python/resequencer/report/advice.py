@@ -297,6 +297,7 @@ def _why(row: Mapping[str, Any], advised_ms: float, longest_ms: float) -> str:
     is_beyond = advised_ms > longest_ms and duration(advised_ms) != duration(longest_ms)
     basis = {
         "empirical": f"from the lateness of {count(row['sample_size'])} messages",
+        "run_interval": "as a hundredth of the time between two runs, since a shorter wait saves nothing",
         "fitted_tail": f"from a tail fitted to the lateness of {count(row['sample_size'])} messages"
         + (f", beyond the longest lateness seen ({duration(longest_ms)})" if is_beyond else ""),
     }

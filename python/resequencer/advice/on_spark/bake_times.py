@@ -103,8 +103,13 @@ def _as_set(policies: DataFrame) -> DataFrame:
 
 
 def _in_force_ms(row: Row) -> list[int]:
-    """A ruleset's bake time as a one-element list. The list is empty if the ruleset waits for ever."""
-    return [] if row["bake_us"] is None else [int(row["bake_us"] // 1000)]
+    """A ruleset's bake time, unless it waits for ever, and the free bake time of a model."""
+    own = [] if row["bake_us"] is None else [int(row["bake_us"] // 1000)]
+    return [*own, _free_ms(row)] if _free_ms(row) else own
+
+
+def _free_ms(row: Row) -> int:
+    return int(row.asDict().get("free_ms") or 0)
 
 
 def _by_order_group(rows: Iterable[Row]) -> dict[str, list[Row]]:
@@ -116,5 +121,6 @@ def _by_order_group(rows: Iterable[Row]) -> dict[str, list[Row]]:
 
 def _asked(row: Row) -> Asked:
     if row["late_cost"] is not None:
-        return Asked(late_cost=row["late_cost"], wait_cost=row["wait_cost"])
-    return Asked(Settings(target_late_rate=row["target_late_rate"], confidence=row["target_confidence"]))
+        return Asked(late_cost=row["late_cost"], wait_cost=row["wait_cost"], free_ms=_free_ms(row))
+    settings = Settings(target_late_rate=row["target_late_rate"], confidence=row["target_confidence"])
+    return Asked(settings, free_ms=_free_ms(row))

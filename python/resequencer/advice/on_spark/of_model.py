@@ -6,10 +6,13 @@ standalone/macros/final_verdicts/stored_format.sql describes the columns that ar
 from __future__ import annotations
 
 import json
+from itertools import pairwise
+from statistics import median_low
 from typing import Any
 
 from pyspark.sql import Column, DataFrame, Window
 from pyspark.sql import functions as sf
+from pyspark.sql.types import DateType, IntegralType, StringType, StructField, StructType, TimestampType
 
 from resequencer.advice.on_spark.arrivals import plain_arrivals
 from resequencer.advice.on_spark.bake_times import advice, trade_off
@@ -22,9 +25,15 @@ _POLICY = (
     "policy string, ruleset string, order_group string, target_late_rate double, target_confidence double,"
     " late_cost double, wait_cost double, is_sequence boolean, bake_us bigint, start_number bigint,"
     " step bigint, heartbeat_us bigint, session_size bigint, on_overflow string, releases_repeats boolean,"
-    " is_closed_form boolean, sequence_class string"
+    " is_closed_form boolean, sequence_class string, free_ms bigint"
 )
-"""The columns of `int_resequencer__policies` that the advice and the report read."""
+"""The columns of `int_resequencer__policies` that the advice and the report read, and `Asked.free_ms`."""
+
+_FREE_SHARE = 0.01
+"""A bake time of this share of the time between two runs delays that share of the rows by one run."""
+
+_SHORTEST_INTERVAL_US = 60_000_000
+"""The assumed time between two runs if the model has had only one."""
 
 # The selects of the ledger's public models. Each text is a list of SQL expressions.
 _ADVICE = """
@@ -64,6 +73,7 @@ def model_advice(
     target_confidence: float = 0.95,
     late_cost: float | None = None,
     wait_cost: float | None = None,
+    group_by: str | list[str] | None = None,
 ) -> DataFrame:
     """Advise a bake time. The result is one row with the columns of `resequencer__bake_time_advice`.
 
@@ -76,6 +86,7 @@ def model_advice(
         target_confidence: the confidence of meeting that target.
         late_cost: the cost of one late row. With `wait_cost`, it replaces the target.
         wait_cost: the cost of one row waiting for one second.
+        group_by: columns of the sequence. The result then begins with them, and has one row per value.
 
     Raises:
         ValueError: `verdicts` is no model with this sequence, or a target or a cost is invalid.
@@ -89,6 +100,7 @@ def model_advice(
         target_confidence=target_confidence,
         late_cost=late_cost,
         wait_cost=wait_cost,
+        group_by=group_by,
     )["resequencer__bake_time_advice"]
 
 
@@ -102,6 +114,7 @@ def model_tables(
     target_confidence: float = 0.95,
     late_cost: float | None = None,
     wait_cost: float | None = None,
+    group_by: str | list[str] | None = None,
 ) -> dict[str, DataFrame]:
     """Compute the tables of the advice, by the names of the ledger's models. See `model_advice`.
 
@@ -110,11 +123,18 @@ def model_tables(
     goal = _goal(target_late_rate, target_confidence, late_cost, wait_cost)
     _check_columns(verdicts, prefix)
     rule = _stored_rule(verdicts, sequence, prefix)
-    row = {"policy": "as_set", "ruleset": name, "order_group": name, **goal, **rule}
+    groups = _listed(group_by)
+    if not set(groups) <= set(_listed(sequence)):
+        raise ValueError(f"group_by is {group_by!r}. Use columns of the sequence, {sequence!r}.")
+    label = _sequence_id(groups) if groups else sf.lit(name)
+    labels = verdicts.where(f"{prefix}verdict <> 'failure'").select(*groups, label.alias("_label")).distinct()
+    names = [row["_label"] for row in labels.collect()] if groups else [name]
+    shared = {"policy": "as_set", "free_ms": _free_ms(verdicts, prefix), **goal, **rule}
+    rows = [shared | {"ruleset": one, "order_group": one} for one in names]
     policies = verdicts.sparkSession.createDataFrame(
-        [tuple(row.get(column.split()[0]) for column in _POLICY.split(","))], _POLICY
+        [tuple(row.get(column.split()[0]) for column in _POLICY.split(",")) for row in rows], _POLICY
     )
-    arrivals = _computed_once(model_arrivals(verdicts, sequence, prefix, name))
+    arrivals = _computed_once(model_arrivals(verdicts, sequence, prefix, label))
     slices = _computed_once(lateness_by_slice(arrivals))
     # The model does not store `message_id`, so the replay cannot find the copies of a sorted key.
     replayed = arrivals if rule["is_sequence"] else arrivals.where("is_ordered")
@@ -126,20 +146,25 @@ def model_tables(
         .join(advised.where("slice_start_us is null"), "ruleset", "left")
         .join(lateness.drop("sample_size"), "ruleset", "left")
     )
-    return {
+    public = {
         "resequencer__bake_time_advice": _selected(current, _ADVICE),
         "resequencer__bake_time_trade_off": _selected(curve, _TRADE_OFF),
         "resequencer__lateness": _selected(lateness, _LATENESS),
         "resequencer__advice_backtest": _selected(advised.where("slice_start_us is not null"), _BACKTEST),
-        "py_resequencer__lateness_by_slice": slices,
-        "int_resequencer__policies": policies,
     }
+    if groups:
+        by_group = labels.withColumnRenamed("_label", "ruleset").localCheckpoint()
+        public = {
+            table: by_group.join(rows, "ruleset").select(*groups, *rows.columns)
+            for table, rows in public.items()
+        }
+    return public | {"py_resequencer__lateness_by_slice": slices, "int_resequencer__policies": policies}
 
 
 def model_arrivals(
-    verdicts: DataFrame, sequence: str | list[str] | None, prefix: str, name: str
+    verdicts: DataFrame, sequence: str | list[str] | None, prefix: str, name: str | Column
 ) -> DataFrame:
-    """Select the model's rows that were meant to be ordered, as plain arrivals."""
+    """Select the model's rows that were meant to be ordered, as plain arrivals. `name` is their ruleset."""
     verdict, reason, position, number, arrival_us, start, run, facts = (
         sf.col(prefix + stored) for stored in _STORED
     )
@@ -150,9 +175,11 @@ def model_arrivals(
     has_arrived = ~reason.eqNullSafe("after_clock") & ((verdict != "failure") | (reason == "last_conflict"))
     if _has(verdicts, prefix + "_sort_key"):
         # A time key in the future has no timer yet, so it has overtaken no row.
-        is_time = sf.col(prefix + "_sort_key").cast("string").rlike("[0-9][-/:]")
+        parts = _parts(verdicts.select(prefix + "_sort_key").schema[0])
+        is_time = sf.col(parts[0].name).cast("string").rlike("[0-9][-/:]")
         clock_us = sf.get_json_object(facts, "$.clock_us").cast("bigint")
         has_arrived &= ~((verdict == "pending") & is_time & (number > clock_us))
+        number = _in_key_order(number, parts, sequence)
     rows = verdicts.where(has_arrived).select(
         _sequence_id(sequence).alias("sequence_id"),
         number.alias("number"),
@@ -188,8 +215,44 @@ def model_arrivals(
     return plain_arrivals(rows.join(clocks, "arrival_us", "left").withColumn("landed_late", landed_late))
 
 
+def _parts(key: StructField) -> list[StructField]:
+    """The parts of a stored sort key, with their full names."""
+    if not isinstance(key.dataType, StructType):
+        return [key]
+    return [StructField(f"{key.name}.{part.name}", part.dataType) for part in key.dataType.fields]
+
+
+def _in_key_order(number: Column, parts: list[StructField], sequence: str | list[str] | None) -> Column:
+    """A bigint in the order of the sort key. The stored number has only the whole value of its first part."""
+    if len(parts) == 1 and isinstance(parts[0].dataType, IntegralType | TimestampType | DateType):
+        return number
+    order = [number]
+    for place, part in enumerate(parts):
+        # The stored number has already decided whether the first part is text.
+        if place and isinstance(part.dataType, StringType):
+            order.append(sf.col(part.name).try_cast("decimal(38, 18)"))
+        order.append(sf.col(part.name))
+    return sf.dense_rank().over(Window.partitionBy(_sequence_id(sequence)).orderBy(*order)).cast("bigint")
+
+
+def _free_ms(verdicts: DataFrame, prefix: str) -> int:
+    """The longest bake time that costs nothing. A run is missing if later ones have rewritten its rows."""
+    facts = verdicts.groupBy(prefix + "_run").agg(sf.first(prefix + "_last_run")).collect()
+    clocks = sorted((run, json.loads(text)["clock_us"]) for run, text in facts)
+    intervals = [
+        (now_us - before_us) / (run - earlier)
+        for (earlier, before_us), (run, now_us) in pairwise(clocks)
+        if now_us > before_us > 0
+    ]
+    return round(_FREE_SHARE * median_low(intervals or [_SHORTEST_INTERVAL_US]) / 1000)
+
+
+def _listed(columns: str | list[str] | None) -> list[str]:
+    return [columns] if isinstance(columns, str) else columns or []
+
+
 def _sequence_id(sequence: str | list[str] | None) -> Column:
-    parts = [sequence] if isinstance(sequence, str) else sequence or []
+    parts = _listed(sequence)
     return sf.to_json(sf.array(*(sf.expr(part).cast("string") for part in parts))) if parts else sf.lit("")
 
 
