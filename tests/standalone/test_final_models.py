@@ -19,7 +19,7 @@ ARGUMENTS = {
     "arrived_at": "timestamp_seconds(load_id)",
     "loaded_at": "load_id",
 }
-# The stored format. The hash `reading` has the input's name, which differs in each test.
+# The stored format. The hash `reading` has the input's name, which differs in each test, as does `id`.
 PINNED = {
     "definition": {
         "sequence": 207136304,
@@ -29,6 +29,7 @@ PINNED = {
         "total": 260530758,
     },
     "reading": None,
+    "id": None,
     "loaded_at": 129462001,
     "tiebreak": 201819875,
     "clock_us": 60_000_000,
@@ -106,7 +107,7 @@ def test_an_incremental_model_of_final_verdicts_stops_before_harm(user):
         "_row_key", "settled_run", "_number", "_arrived_us", "_last_number", "_total", "_start", "_run", "_last_load", "_last_run",
     ]  # fmt: skip
     assert row[9:-1] == ("1-B1664E2DBC7A5EB-c3923001837-2", None, 3, 1_000_000, None, None, 1, 1, 1)
-    assert json.loads(row._last_run) | {"reading": None} == PINNED
+    assert json.loads(row._last_run) | {"reading": None, "id": None} == PINNED
 
     # This run has read the cursor, and another one overtakes it.
     user.append("events", COLUMNS, [(7, 2, "d", 2), (9, 2, "e", 2), (None, 1, "c", 1)])

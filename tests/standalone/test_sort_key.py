@@ -1,72 +1,16 @@
 """resequence with sort_key, compared with the oracle, and the manual's page on it."""
 
-import random
 import time
-from collections import Counter, defaultdict
+from collections import Counter
 
 import pytest
-from tests.oracle.contract import Arrival, Ruleset, Run
-from tests.oracle.simulator import newest_clocks, simulate, with_remembered_ids
+from tests.oracle.simulator import newest_clocks
 from tests.support.final_runs import SECOND, VERDICTS, assert_equal, effective_arrivals, trade_off_of
 from tests.support.manual import blocks, first_table, read
+from tests.support.sorted_runs import ARGUMENTS, BAKE_SECONDS, COLUMNS, by_the_oracle, draw_runs
 from tests.support.user_project import FILE_FORMAT, call, merged_by
 
 PAGE = read("docs/model/sort-key.md")
-COLUMNS = "place int, id string, key bigint, second int, message string, load_id int"
-ARGUMENTS = {
-    "sequence": "id",
-    "arrived_at": "timestamp_seconds(second)",
-    "tiebreak": "place",
-    "as_of": "newest",
-}
-BAKE_SECONDS = [4, 4, 1, 6]
-
-
-def draw_runs(seed):
-    """The rows that land before each run. They have equal keys and times, copies, and loads that commit late."""
-    draw, runs = random.Random(seed), [[] for _ in BAKE_SECONDS]
-    for sequence in range(150):
-        begin, spread = draw.randrange(16), draw.choice([1, 4, 12])
-        for _ in range(draw.randint(1, 12)):
-            key = draw.randrange(-1, 6)
-            second = begin + key + 1 + draw.randrange(spread)
-            run = min(second // 8 + (second // 2 % 4 == 1), len(runs) - 1)
-            place = sum(map(len, runs))
-            runs[run].append(
-                (place, f"s{sequence}", 7 * key, second, draw.choice(["a", "a", "b", None]), second // 2)
-            )
-    return runs
-
-
-def by_the_oracle(runs, bake_seconds, has_ids=True, is_strict=True, has_time_keys=False):
-    """The verdicts after each run. A time key counts seconds."""
-    clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in runs], time.time() * SECOND)
-    changes = [None if now == before else now * SECOND for before, now in zip([bake_seconds[0], *bake_seconds], bake_seconds, strict=False)]  # fmt: skip
-    ruleset, tables = (
-        Ruleset(
-            key_type="long",
-            bake_time_us=bake_seconds[0] * SECOND,
-            strict_bake_time=is_strict,
-            has_time_keys=has_time_keys,
-        ),
-        defaultdict(list),
-    )
-    for id_ in {row[1] for rows in runs for row in rows}:
-        landed = [[row for row in rows if row[1] == id_] for rows in runs]
-        arrivals = [
-            tuple(
-                Arrival((has_ids and row[4]) or str(row[0]), row[2] * SECOND, row[3] * SECOND) for row in rows
-            )
-            for rows in landed
-        ]
-        result = simulate(ruleset, [Run(*step) for step in zip(clocks, arrivals, changes, strict=True)])
-        places = [row[0] for rows in landed for row in rows]
-        for run, snapshot in enumerate(with_remembered_ids(result, sum(arrivals, ())).snapshots):
-            tables[run] += [
-                (place, one.outcome, one.reason, one.event_time_us, one.release_position)
-                for place, one in zip(places, snapshot.verdicts, strict=False)
-            ]
-    return tables
 
 
 def test_sorted_keys_agree_with_the_oracle_and_mutants_do_not(user):
@@ -77,8 +21,8 @@ def test_sorted_keys_agree_with_the_oracle_and_mutants_do_not(user):
     assert of_times != with_ids
     assert Counter(row[2] for row in with_ids).keys() >= {None, "late", "duplicate"}
     queries = user.compiled(
-        call("resequence", table, **arguments, sort_key="key", message_id="message"),
-        call("resequence", "'own'", **arguments, sort_key="timestamp_seconds(key)", message_id=["message", "upper(message)"]),
+        call("resequence", table, **arguments, sort_key="key", message_id="message", unique_ids=False),
+        call("resequence", "'own'", **arguments, sort_key="timestamp_seconds(key)", message_id=["message", "upper(message)"], unique_ids=False),
         call("resequence", "'own'", **arguments, sort_key="string(date_from_unix_date(key))", planned_times=True),
         call("resequence", "'own'", **arguments, sort_key="string(key)"),
     )  # fmt: skip
@@ -107,6 +51,7 @@ def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user, is_strict)
         arguments = ARGUMENTS | {
             "sort_key": "timestamp_seconds(key)",
             "message_id": "message",
+            "unique_ids": False,
             "bake_time": f"{bake_seconds}s",
         }
         user.models(ordered=call("resequence", table, **arguments, loaded_at="load_id", store=FILE_FORMAT, strict_bake_time=is_strict))  # fmt: skip

@@ -11,8 +11,11 @@ SECOND = 10**6
 VERDICTS = "place, verdict, reason, unix_micros(settled_at), release_position"
 
 
-def tables_after_runs(rule, runs, clocks_us, bake_times=None):
-    """For each run, the tables of the three macros. `runs` has the rows that land before each run."""
+def tables_after_runs(rule, runs, clocks_us, bake_times=None, override=None):
+    """For each run, the tables of the three macros. `runs` has the rows that land before each run.
+
+    `override` gives the bake time of a run and a sequence in seconds, or None.
+    """
     bakes = bake_times or [rule.get("bake_time")] * len(runs)
     bakes = [bake and int(bake.removesuffix("s")) * SECOND for bake in bakes]
     changes = [
@@ -28,7 +31,15 @@ def tables_after_runs(rule, runs, clocks_us, bake_times=None):
     for id_ in {row[1] for rows in runs for row in rows}:
         landed = [[row for row in rows if row[1] == id_] for rows in runs]
         arrivals = [tuple(arrival_of(row, SECOND) for row in rows) for rows in landed]
-        steps = [Run(*step) for step in zip(clocks_us, arrivals, changes, strict=True)]
+        if override:
+            own = [override(run, id_) for run in range(len(runs))]
+            changes = [
+                (bake or 10**18) if one is None else one * SECOND
+                for one, bake in zip(own, bakes, strict=True)
+            ]
+        steps = [
+            Run(*step, is_override=bool(override)) for step in zip(clocks_us, arrivals, changes, strict=True)
+        ]
         for run, snapshot in enumerate(simulate(ruleset, steps).snapshots):
             if rows := [row for rows in landed[: run + 1] for row in rows]:
                 for macro, of_sequence in tables_of(id_, rows, snapshot, ruleset.start).items():

@@ -1,7 +1,7 @@
 {% macro pairs_of_preview(table, given) -%}
     {#-
         Judges the stored rows again with the `given` arguments. Each row keeps its effective arrival, and the clock stays.
-        Returns the `pairs`, and whether their old side `is_replayed`, too.
+        Returns the `pairs`, whether their old side `is_replayed`, too, and whether the stored model `has_overrides`.
     -#}
     {%- set names = resequencer.verdict_names(given.prefix) -%}
     {%- set types = resequencer.types_of_columns(table) -%}
@@ -9,9 +9,10 @@
         names.last_run in types, 'old', table | string, 'a model of final verdicts with the same prefix'
     ) -%}
     {%- set row_key = resequencer.stored_row_key(table, names) -%}
-    {%- set rule = resequencer.with_input_types(resequencer.ordering_rule(table, **given), table, types) -%}
-    {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
     {%- set stored = resequencer.newest_verdict_run(table, names) -%}
+    {%- set rule = dict(resequencer.ordering_rule(table, **given), text_parts=stored.text_parts) -%}
+    {%- set rule = resequencer.with_input_types(rule, table, types) -%}
+    {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
 
     {#-
         The key has the run in which a row landed, and the row's place among the copies of its number.
@@ -52,14 +53,14 @@
         select message, stored_outcome as old, outcome as new from ({{ new }})
         {%- endif %}
     {%- endset -%}
-    {%- do return({'pairs': pairs, 'is_replayed': is_replayed}) -%}
+    {%- do return({'pairs': pairs, 'is_replayed': is_replayed, 'has_overrides': stored.has_overrides}) -%}
 {%- endmacro %}
 
 {% macro _replay(table, rule, names, row_key) -%}
     {%- set stored_row -%}
         struct(
             {{ row_key }} as row_key,
-            struct({{ (rule.sequence + [rule.number]) | join(', ') }}) as label,
+            struct({{ (rule.sequence + rule.key_parts) | join(', ') }}) as label,
             {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as stored_outcome
         )
     {%- endset -%}

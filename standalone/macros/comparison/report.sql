@@ -28,6 +28,7 @@
 
     {%- set preview = resequencer.pairs_of_preview(old, given) -%}
     {%- set notes = ['Old: `' ~ old.replace('`', '') ~ '`. New: its rows, judged again with the arguments of `' ~ model ~ '`.'] -%}
+    {%- do notes.append('The preview gives all sequences one bake time, and ignores bake_time_overrides.') if preview.has_overrides -%}
     {%- if preview.is_replayed -%}
         {%- do notes.append(
             'Both sides replay strict timers, the old one with the stored bake time.'

@@ -29,7 +29,9 @@ compared as (
         *,
         number_ < previous_number as falls_as_stored,
         coalesce(
-            try_cast(string(number_) as bigint) < try_cast(string(previous_number) as bigint), number_ < previous_number
+            try_cast(string(number_) as bigint) < try_cast(string(previous_number) as bigint),
+            try_cast(string(number_) as double) < try_cast(string(previous_number) as double),
+            number_ < previous_number
         ) as falls_as_number
     from windowed
 

@@ -33,8 +33,8 @@
 {%- endmacro %}
 
 {% macro arguments_over_stored_rows(rule) -%}
-    {%- set lists = rule.sequence + rule.tiebreak + rule.message_id + rule.content_id -%}
-    {%- do return((lists + [rule.number, rule.is_last, rule.total, rule.loaded_at]) | select | list) -%}
+    {%- set lists = rule.sequence + rule.key_parts + rule.tiebreak + rule.message_id + rule.content_id -%}
+    {%- do return((lists + [rule.is_last, rule.total, rule.loaded_at]) | select | list) -%}
 {%- endmacro %}
 
 {% macro check_stored_rows(stored) -%}

@@ -20,7 +20,7 @@
     {%- set names, written = resequencer.verdict_names(rule.prefix), resequencer.configs_in_model() -%}
     {%- set filtered = [names.run, names.settled_run, names.settled_at] -%}
     {#- Delta refuses statistics for a partition column, and for a column that a select around the macro leaves out. -#}
-    {%- set times = [rule.loaded_at, resequencer.model_is_bare_call() and rule.arrived_at, rule.is_sorted and rule.number] -%}
+    {%- set times = [rule.loaded_at, resequencer.model_is_bare_call() and rule.arrived_at] -%}
     {%- for sql in times | select if 'partition_by' not in written and modules.re.fullmatch('(?i)(?!current_)[a-z_]\\w*', sql) -%}
         {%- do filtered.append(sql) -%}
     {%- endfor -%}

@@ -8,7 +8,8 @@
     -#}
     {%- set names, cursor, run = previous_run.names, previous_run.cursor, previous_run.run + 1 -%}
     {%- set rows = '_open_rows' if previous_run.exists else '_guarded_rows' if previous_run.is_guarded else '_valid_rows' -%}
-    {%- set judged = rows ~ '\n        where is_open or number is not null' if previous_run.exists else rows %}
+    {%- set judged = '_timed_rows' if rule.overrides else rows -%}
+    {%- set judged = judged ~ '\n        where is_open or number is not null' if previous_run.exists else judged %}
     -- This is run {{ run }} of final verdicts. {{ resequencer._summary(rule, previous_run) }}
     select * from (
     with {{ resequencer.read_rows(relation, rule, previous_run) }}
@@ -23,7 +24,11 @@
     {{ resequencer.open_rows_with_history(rule, previous_run) }}
 
     {% endif -%}
-    {{ resequencer.judged_rows(judged, rule, previous_run if previous_run.exists else none) }}
+    {% if rule.overrides -%}
+    {{ resequencer.timed_rows(rows, rule) }}
+
+    {% endif -%}
+    {{ resequencer.judged_rows(judged, dict(rule, bake_us='bake_us') if rule.overrides else rule, previous_run.exists and previous_run) }}
 
     _verdicts as (
 
@@ -32,7 +37,7 @@
             {{ resequencer._key_of_open_row(rule, previous_run) }} as {{ names.row_key }},
             if(verdict = 'pending', null, {{ run }}L) as {{ names.settled_run }},
             -- Later runs, status_of_verdicts and gaps_of_verdicts read these columns.
-            number as {{ names.number }},
+            {{ rule.whole }} as {{ names.number }},
             {%- if rule.is_sorted %}
             given_number as {{ names.sort_key }},
             {%- endif %}
@@ -77,8 +82,10 @@
     {%- if not previous_run.exists -%}{%- do return(new_key) -%}{%- endif -%}
             case
                 when stored is null then {{ new_key }}
+                {%- if not rule.unique_ids %}
                 when stored.is_held and endswith(reason, 'duplicate')
                     then raise_error({{ resequencer.sql_text(resequencer.stored_twice_error()) }} || stored.pending_key)
+                {%- endif %}
                 else stored.pending_key
             end
 {%- endmacro %}

@@ -2,6 +2,9 @@
     {#- The steps up to `_history`. -#}
     {%- set names = previous_run.names -%}
     {%- set valid_number = 'if(fault is null' ~ (' and number >= ' ~ rule.start if rule.start else '') ~ ', number, null)' -%}
+    {%- set compares_ids = rule.message_id and rule.unique_ids is not false -%}
+    {%- set may_repeat = 'is_first_copy and ' ~ ('(number >= lowest_open_number or open_id is not null)' if compares_ids
+        else 'number >= lowest_open_number') -%}
     {%- if previous_run.cursor.rereads -%}
     _open_numbers as (
 
@@ -34,14 +37,14 @@
         -- Only this step reads the whole model. It stops the merge if another run has outdated the constants of this query.
         select
             {{ rule.sequence_key }} as sequence_key,
-            {{ names.number }} as number,
+            {{ resequencer.order_of(rule, rule.number, first_whole=names.number) }} as number,
             {{ names.arrived_us }} as arrived_us,
             {{ names.release_position }} as position,
             {%- if rule.message_id %}
             {{ resequencer.message_id_of(rule) }} as message_id,
             {%- endif %}
             {%- if rule.mixes_keys %}
-            {{ names.sort_key }} as given_number,
+            {{ rule.key_parts[0] }} as first_part,
             {%- elif rule.content_id %}
             {{ rule.content }} as content,
             {%- elif rule.content %}
@@ -64,18 +67,18 @@
         -- One row per settled number that an open row can repeat. All other rows of an open sequence form one row without a number.
         select /*+ broadcast(_open_sequences) */
             open_key as sequence_key,
-            if(is_first_copy and number >= lowest_open_number, number, null) as number,
+            if({{ may_repeat }}, number, null) as number,
             {%- if rule.message_id %}
-            if(is_first_copy and number >= lowest_open_number, message_id, null) as message_id,
+            if({{ may_repeat }}, message_id, null) as message_id,
             {%- endif %}
             {%- if rule.content %}
-            max(if(is_first_copy and number >= lowest_open_number,
+            max(if({{ may_repeat }},
                 {{ 'content' if rule.content_id else resequencer.content_in_key('row_key') }}, null)) as content,
             {%- endif %}
             min(arrived_us) as arrived_us,
             struct(
                 {%- if rule.mixes_keys %}
-                {{ resequencer.is_time_key('max_by(given_number, position)') }} as has_released_times,
+                {{ resequencer.is_time_key('max_by(first_part, position)') }} as has_released_times,
                 {%- endif %}
                 {%- if rule.has_last %}
                 max(last_number) as last_number,
@@ -86,6 +89,10 @@
             ) as history
         from _stored_verdicts
         inner join _open_sequences on sequence_key = open_key
+        {%- if compares_ids %}
+        left join (select distinct sequence_key as id_key, message_id as open_id from _valid_rows)
+            on sequence_key = id_key and message_id = open_id
+        {%- endif %}
         group by 1, 2{{ ', 3' if rule.message_id }}
 
     ),

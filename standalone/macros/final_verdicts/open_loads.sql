@@ -143,7 +143,7 @@
 
 {% macro _identity(rule) -%}
     {#- SQL for the values that tell the rows of one load apart. -#}
-    {%- do return(rule.sequence + [resequencer.number_of(rule, rule.number)] + rule.message_id) -%}
+    {%- do return(rule.sequence + [resequencer.order_of(rule, rule.number)] + rule.message_id) -%}
 {%- endmacro %}
 
 {% macro _rows_of_both(relation, rule, cursor, filter) -%}

@@ -31,7 +31,7 @@
         {%- set arrived_at = schema.loaded_at if rule.arrived_at == rule.loaded_at else rule.arrived_at -%}
         {%- set rule = dict(rule, loaded_at=schema.loaded_at, arrived_at=arrived_at) -%}
     {%- endif -%}
-    {%- set rule = resequencer.with_input_types(rule, relation, schema.types) -%}
+    {%- set rule = resequencer.with_input_types(dict(rule, text_parts=stored.text_parts), relation, schema.types) -%}
     {%- do resequencer.check_stored_rows(stored) -%}
     {%- do resequencer.check_new_columns(schema.types, types) if exists -%}
     {#- A failure is final, so a wrong argument stops the first run. The query makes this check for a CTE, and after a pre-hook. -#}
@@ -48,7 +48,9 @@
     {%- set rule = rule if schema.has_stored_types else resequencer.with_input_types(rule, relation, {}) -%}
 
     {%- set timers_from_us = stored.timers_from_us -%}
-    {%- if stored.run and stored.bake_us != rule.bake_us -%}{%- set timers_from_us = stored.clock_us + 1 -%}{%- endif -%}
+    {%- if stored.run and (stored.bake_us != rule.bake_us or stored.has_overrides or rule.overrides) -%}
+        {%- set timers_from_us = stored.clock_us + 1 -%}
+    {%- endif -%}
 
     {%- do return({
         'exists': exists and names.last_run in types,
@@ -89,6 +91,7 @@
     {%- set found = resequencer.first_row(query) -%}
     {%- set facts = fromjson(found.pop('facts')) -%}
     {%- for name, key in resequencer.run_fact_keys().items() -%}{%- do stored.update({name: facts.get(key)}) -%}{%- endfor -%}
+    {%- do stored.update(text_parts=stored.text_parts or []) -%}
     {%- do return(dict(stored, run=run | int, table_rows=table_rows | int, **found)) -%}
 {%- endmacro %}
 

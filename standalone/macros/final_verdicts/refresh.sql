@@ -34,7 +34,12 @@
     {%- endfor -%}
 
     {%- set identity = (rule.sequence + rule.message_id) | select('in', usable) | list -%}
-    {%- do identity.append(resequencer.number_of(dict(rule, types={}), rule.number)) if rule.number in usable -%}
+    {%- for sql in rule.key_parts if rule.number in usable -%}
+        {%- do identity.append(
+            'coalesce(string(' ~ resequencer.sort_number({'sql': sql, 'type': none}) ~ '), string(' ~ sql ~ '))' if rule.is_sorted
+            else resequencer.exact_bigint(sql)
+        ) -%}
+    {%- endfor -%}
     {%- for load in [rule.loaded_at, rule.arrived_at] if load in usable -%}
         {%- do return(identity + [resequencer.load_number(load)]) -%}
     {%- endfor -%}
@@ -91,7 +96,7 @@
         select {{ resequencer.named_columns(schema.names).values() | join(', ') }}
         from (select _row.*, _was_valid and _has_expired as _was_valid from _counted_rows where _sign < 0 or _has_expired)
         where case
-            when not _was_valid or not ({{ resequencer.lacks_sequence(rule.sequence + [rule.number, rule.arrived_at]) }}) then true
+            when not _was_valid or not ({{ resequencer.lacks_sequence(rule.sequence + rule.key_parts + [rule.arrived_at]) }}) then true
             else raise_error('{{ error }}')
         end
     )

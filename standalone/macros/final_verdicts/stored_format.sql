@@ -6,7 +6,7 @@
 {% macro verdict_names(prefix, is_sorted=false) -%}
     {#-
         The added columns, by their names in the macros. docs/model/final-verdicts.md describes the public ones.
-          number         the row's number, or its sort key as a bigint
+          number         the row's number, or the whole value of its sort key's first part
           sort_key       that key in its own type. Only a model with sort_key has this column
           total          see unannounced_total
           arrived_us     its effective arrival
@@ -14,7 +14,7 @@
           start          the argument start, or null for 'auto'
           run            the number of the run that last wrote the row
           last_load      the row's load, or the cursor of that run if that is higher
-          last_run       the facts of that run, as JSON. A run's further releases of one sequence have only its clock
+          last_run       the facts of that run, as JSON. A run's further releases of one sequence have only the short facts
     -#}
     {%- set names = {} -%}
     {%- for name, stored in {
@@ -44,11 +44,17 @@
 {%- endmacro %}
 
 {% macro run_fact_keys() -%}
-    {#- The keys of `_last_run`. previous_verdict_run and loads_to_read describe the values. -#}
+    {#-
+        The keys of `_last_run`. previous_verdict_run and loads_to_read describe the values, and also:
+          id           tells this run from one with the same number before a rebuild or a restore
+          text_parts   see with_key_kind
+          override_us  the row's own bake time, if the call `has_overrides`
+    -#}
     {%- do return({
         'definition': 'definition', 'input_config_hash': 'reading', 'loaded_at_hash': 'loaded_at', 'clock_us': 'clock_us',
         'bake_us': 'bake_us', 'timers_from_us': 'timers_from_us', 'load_type': 'load_type',
         'input_checksum': 'input', 'model_rows': 'model_rows', 'row_count': 'rows', 'tiebreak_hash': 'tiebreak',
+        'id': 'id', 'text_parts': 'text', 'has_overrides': 'overrides', 'override_us': 'override_us',
     }) -%}
 {%- endmacro %}
 
@@ -82,20 +88,25 @@
     {%- set known, count = {}, 'count_if(is_open)' if previous_run.exists else 'count(*)' -%}
     {%- for name, value in dict(
         previous_run.hashes, bake_us=rule.bake_us, timers_from_us=previous_run.timers_from_us, load_type=cursor.input_type and cursor.type,
-        input_checksum=cursor.input_checksum, model_rows=cursor.model_rows
+        input_checksum=cursor.input_checksum, model_rows=cursor.model_rows, has_overrides=true if rule.overrides else none
     ).items() if value is not none -%}
         {%- do known.update({keys[name]: value}) -%}
     {%- endfor -%}
+    {%- set short = '"' ~ keys.id ~ '":' ~ resequencer.definition_hash(invocation_id) ~ ',' -%}
+    {%- set short = short ~ '"' ~ keys.text_parts ~ '":[' ~ rule.text_parts | join(',') ~ '],' if rule.text_parts else short -%}
             case
                 when verdict = 'released' and accepted_count > 1 then '{' -- Writing all facts in every row would be slow.
                 else '{{ (known | tojson | string)[:-1] | replace(' ', '') }},'
+                    {%- if rule.overrides %}
+                    || nvl('"{{ keys.override_us }}":' || override_us || ',', '')
+                    {%- endif %}
                     {%- if not cursor.input_type %}
                     || '"{{ keys.load_type }}":"' || {{ resequencer.type_of_load('load') }} || '",'
                     {%- endif %}
                     {%- if execute and not resequencer.model_is_bare_call() %}
                     || '"{{ keys.row_count }}":' || (select {{ count }} from {{ open_rows }}) || ','
                     {%- endif %}
-            end || '"{{ keys.clock_us }}":' || clock_us || '}'
+            end || '{{ short }}"{{ keys.clock_us }}":' || clock_us || '}'
 {%- endmacro %}
 
 {% macro has_all_facts(last_run) -%}

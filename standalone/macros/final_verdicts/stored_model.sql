@@ -8,16 +8,17 @@
           row_key   the name of its key. A model with a prefix may still merge by `_row_key`
           arguments those of its call, if the relation is a model of this project
           sort_key  SQL for its sort key, or none
+          parts     the parts of that key, each with its `sql` and `type`
           number    SQL for a row's number. It stops a query that takes a sort key for a number
     -#}
     {%- do resequencer.check_relation_argument(relation) -%}
     {%- do resequencer.check_prefix(prefix) -%}
-    {%- do resequencer.check_sql_argument('sort_key', sort_key) -%}
+    {%- set given_parts = resequencer.list_argument('sort_key', sort_key) -%}
     {%- do resequencer.check_end(end) -%}
     {%- set sequence, end = resequencer.list_argument('sequence', sequence), none if end is none else end | string -%}
     {%- set names, columns = resequencer.verdict_names(prefix, is_sorted=true), resequencer.known_columns(relation) -%}
     {%- do resequencer._check_stored_model(relation, columns, sequence, names, sort_key) -%}
-    {%- set sort_key = names.sort_key if names.sort_key in columns else sort_key -%}
+    {%- set sort_key = names.sort_key if names.sort_key in columns else resequencer.key_of_parts(given_parts) if given_parts else none -%}
     {%- do resequencer.check_argument(not (sort_key and end), 'end', end, 'left out, because the model has a sort_key') -%}
 
     {%- set checked_number -%}
@@ -30,8 +31,18 @@
     {%- set lacks_prefix = names.row_key not in columns if columns else own.get('unique_key') in ['_row_key', ['_row_key']] -%}
     {%- do return(dict(
         rule, names=names, columns=columns, sort_key=sort_key, number=names.number if columns or sort_key else checked_number,
+        parts=resequencer._stored_parts(names.sort_key, columns.get(names.sort_key), given_parts),
         row_key='_row_key' if lacks_prefix else names.row_key, arguments=own.get('meta', {}).get('resequencer_arguments', {})
     )) -%}
+{%- endmacro %}
+
+{% macro _stored_parts(column, type, given_parts) -%}
+    {%- set parts = [] -%}
+    {%- for name, type in modules.re.findall('(part_[0-9]+):(.+?)(?=,part_|>$)', type or '') -%}
+        {%- do parts.append({'sql': column ~ '.' ~ name, 'type': type}) -%}
+    {%- endfor -%}
+    {%- for sql in given_parts if not type -%}{%- do parts.append({'sql': sql, 'type': none}) -%}{%- endfor -%}
+    {%- do return(parts or ([{'sql': column, 'type': type}] if type else [])) -%}
 {%- endmacro %}
 
 {% macro named_model(name, node=none) -%}
@@ -60,10 +71,7 @@
     {%- set conditions = [] -%}
     {%- for column, value in zip(columns, values) -%}
         {%- set text = resequencer.sql_text(value | lower if value is boolean else value) -%}
-        {%- set without_zeros -%}
-            if(typeof({{ column }}) rlike '^(decimal|double|float)', regexp_replace(string({{ column }}),
-                '[.]0+$|(?<=^0)E.*|([.][0-9]*[1-9])0+$', '$1'), string({{ column }}))
-        {%- endset -%}
+        {%- set without_zeros = resequencer.text_without_zeros(column) -%}
         {%- do conditions.append('(string(' ~ column ~ ') <=> ' ~ text ~ ' or ' ~ without_zeros ~ ' <=> ' ~ text ~ ')') -%}
     {%- endfor -%}
     {%- do return(conditions | join(' and ') or 'true') -%}
@@ -91,10 +99,15 @@
     {%- do return((parts + resequencer.list_argument('tiebreak', arguments.get('tiebreak'))) | join(', ')) -%}
 {%- endmacro %}
 
-{% macro stored_timer_start(names, sort_key, arguments, types={}) -%}
-    {#- The timer_start of a stored row. `sort_key` is SQL for its key, or none. -#}
-    {%- set is_time = resequencer.is_time_key(sort_key, types.get(sort_key)) if sort_key else 'false' -%}
-    {%- do return(resequencer.timer_start(names.arrived_us, names.number, is_time, arguments.get('planned_times'))) -%}
+{% macro stored_timer_start(names, first_part, is_planned) -%}
+    {#- The timer_start of a stored row. `first_part` is that of its sort key, if it has one. -#}
+    {%- set is_time = resequencer.is_time_key(first_part.sql, first_part.type) if first_part else 'false' -%}
+    {%- do return(resequencer.timer_start(names.arrived_us, names.number, is_time, is_planned)) -%}
+{%- endmacro %}
+
+{% macro stored_bake_us(last_run) -%}
+    {#- SQL for the bake time of a held row. -#}
+    coalesce({{ resequencer.stored_fact(last_run, 'override_us') }}, {{ resequencer.stored_fact(last_run, 'bake_us') }})
 {%- endmacro %}
 
 {% macro model_with(field, value, argument, given) -%}

@@ -40,10 +40,11 @@
             {%- endif %}
             {{ names.arrived_us }} as arrived_us,
             {{ names.verdict }} as verdict,
+            {{ names.reason }} <=> 'late' as is_late,
             {{ names.release_position }} as release_position,
             if({{ is_held }}, {{ resequencer.stored_fact(names.last_run, 'clock_us') }}, null) as held_until_us,
-            if({{ is_held }}, {{ resequencer.stored_fact(names.last_run, 'bake_us') }}, null)
-                + {{ resequencer.stored_timer_start(names, sort_key, rule.arguments, rule.columns) }} as due_us
+            if({{ is_held }}, {{ resequencer.stored_bake_us(names.last_run) }}, null)
+                + {{ resequencer.stored_timer_start(names, rule.parts | first, rule.arguments.get('planned_times')) }} as due_us
         from {{ relation }}
 
     ),

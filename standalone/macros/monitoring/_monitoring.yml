@@ -6,7 +6,7 @@ macros:
       - {name: sequence, type: any, description: That model's argument of this name.}
       - {name: bake_times, type: "optional[list[string]]", description: "Durations such as 10s. The default is a range that covers the stored lateness."}
       - {name: prefix, type: string, description: That model's argument of this name.}
-      - {name: sort_key, type: "optional[string]", description: That model's argument of this name. Only a CTE or a unit test needs it.}
+      - {name: sort_key, type: any, description: That model's argument of this name. Only a CTE or a unit test needs it.}
   - name: print_run_counts
     description: "Operation: prints the counts of the newest run of a model of final verdicts."
     arguments:

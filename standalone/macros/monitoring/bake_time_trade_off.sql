@@ -6,7 +6,10 @@
     {%- do resequencer.refuse_incremental_model('bake_time_trade_off') -%}
     {%- set stored = resequencer.stored_model(relation, sequence, prefix, sort_key) -%}
     {%- set names, is_sorted = stored.names, stored.sort_key is not none -%}
+    {%- set parts = resequencer._parts_of_any_kind(stored.parts, names.last_run) -%}
+    {%- set is_wide = is_sorted and resequencer.is_wide_key(parts) -%}
     {%- set rule = {
+        'is_wide': is_wide, 'whole': 'number.whole_1' if is_wide else 'number',
         'is_sorted': is_sorted, 'bake_us': 'bake_us', 'start': none if is_sorted else 'start', 'given': {}, 'is_strict': true,
         'has_last': not is_sorted, 'is_last': not is_sorted, 'total': not is_sorted, 'tiebreak': true, 'tie': 'is_copy',
         'is_time': 'is_time_key', 'is_planned': stored.arguments.get('planned_times'),
@@ -19,10 +22,10 @@
         -- One row per stored row that can wait or be late. A copy of a number can still announce the last one.
         select
             {{ resequencer.sequence_key_of(stored.sequence) }} as stored_key,
-            {{ stored.number }} as number,
+            {{ resequencer.sort_value(parts, stored.number) if is_sorted else stored.number }} as number,
             {{ names.arrived_us }} as arrived_us,
             {%- if is_sorted %}
-            {{ resequencer.is_time_key(stored.sort_key, stored.columns.get(stored.sort_key)) }} as is_time_key,
+            {{ resequencer.is_time_key(stored.parts[0].sql, stored.parts[0].type) }} as is_time_key,
             {%- else %}
             {{ names.start }} as start,
             {{ names.last_number }} = {{ names.number }} as is_last,
@@ -101,6 +104,22 @@
 
     select * from _trade_off order by bake_time_ms
     )
+{%- endmacro %}
+
+{% macro _parts_of_any_kind(stored_parts, last_run) -%}
+    {#- Only the stored rows tell whether a part is ordered as text. So such a part becomes two, of which one is null. -#}
+    {%- set parts = [] -%}
+    {%- for part in stored_parts -%}
+        {%- if modules.re.match('string|varchar|char|binary', part.type or 'string') -%}
+            {%- set places = 'get_json_object(' ~ last_run ~ ", '$." ~ resequencer.run_fact_keys().text_parts ~ "')" -%}
+            {%- set is_text = '(typeof(' ~ part.sql ~ ") = 'binary' or " ~ places ~ " rlike '[^0-9]" ~ loop.index ~ "[^0-9]')" -%}
+            {%- do parts.append(dict(part, sql='if(' ~ is_text ~ ', null, ' ~ part.sql ~ ')')) -%}
+            {%- do parts.append(dict(part, sql='if(' ~ is_text ~ ', ' ~ part.sql ~ ', null)', is_text=true)) -%}
+        {%- else -%}
+            {%- do parts.append(part) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- do return(parts) -%}
 {%- endmacro %}
 
 {% macro _given_bake_times(bake_times) -%}

@@ -4,13 +4,18 @@
     {%- set given, names = named.arguments, resequencer.verdict_names(named.arguments.prefix, is_sorted=true) -%}
     {%- set rule = resequencer.ordering_rule(named.table, **given) -%}
     {%- do rule.update(arrived_at=resequencer.stored_arrival(rule.arrived_at, resequencer.types_of_columns(named.table))) -%}
+    {%- do rule.update(types={}, text_parts=resequencer.newest_verdict_run(named.table, names).text_parts) -%}
     {%- set key = sort_key if number is none else number -%}
-    {%- do resequencer.check_argument(key is not none, 'number', none, 'the number or the sort key of the message') -%}
+    {%- set values = key if key is sequence and key is not string else [key] -%}
+    {%- do resequencer.check_argument(
+        key is not none and values | length == rule.key_parts | length, 'sort_key' if rule.is_sorted else 'number', key,
+        'a list with one value for each of: ' ~ rule.key_parts | join(', ') if rule.key_parts[1:] else 'that of the message'
+    ) -%}
 
     {%- set of_sequence = resequencer.rows_with_values(rule.sequence, 'sequence', sequence) -%}
-    {%- set copies = resequencer.first_row(resequencer._copies_with_causes(named.table, rule, names, of_sequence, key)).copies -%}
+    {%- set copies = resequencer.first_row(resequencer._copies_with_causes(named.table, rule, names, of_sequence, values)).copies -%}
     {%- set shown = sequence | join(', ') if sequence is sequence and sequence is not string else sequence -%}
-    {%- set subject = ('key ' if rule.is_sorted else 'number ') ~ key ~ (' of ' ~ shown if rule.sequence else '') -%}
+    {%- set subject = ('key ' if rule.is_sorted else 'number ') ~ values | join(', ') ~ (' of ' ~ shown if rule.sequence else '') -%}
     {%- if not copies -%}
         {%- do exceptions.raise_compiler_error(resequencer.printable(
             model ~ ' has no row with ' ~ subject ~ '. It has not arrived, or no run has read it yet. Otherwise check the values.'
@@ -28,21 +33,27 @@
     {%- for line in lines -%}{%- do print(resequencer.printable(line)) -%}{%- endfor -%}
 {%- endmacro %}
 
-{% macro _copies_with_causes(table, rule, names, of_sequence, key) -%}
+{% macro _copies_with_causes(table, rule, names, of_sequence, values) -%}
+    {%- set texts, given = [], [] -%}
+    {%- for value in values -%}
+        {%- do texts.append(resequencer.sql_text(value)) -%}
+        {%- do given.append('nvl(string(' ~ rule.key_parts[loop.index0] ~ "), '')") -%}
+    {%- endfor -%}
+    {%- set key = '(' ~ resequencer.key_of_parts(texts) ~ ')' -%}
     {%- set shown = 'struct(other.starts_us, other.arrived_us, other.number, other.shown, other.settled_us)' -%}
     with _rows as (
 
         -- The rows of the sequence.
         select
             {{ resequencer.stored_row_key(table, names) }} as row_key,
-            {{ names.number }} as number,
+            {{ resequencer.order_of(rule, rule.number, first_whole=names.number) }} as number,
             string({{ names.sort_key if rule.is_sorted else names.number }}) as shown,
-            nvl(string({{ rule.number }}), '') as given,
+            array({{ given | join(', ') }}) as given,
             {{ resequencer.failed_value(rule, names.reason) }} as failed_value,
             {{ names.verdict }} as verdict,
             {{ names.reason }} as reason,
             {{ names.arrived_us }} as arrived_us,
-            {{ resequencer.stored_timer_start(names, rule.is_sorted and names.sort_key, {'planned_times': rule.is_planned}) }} as starts_us,
+            {{ resequencer.stored_timer_start(names, rule.is_sorted and {'sql': rule.key_parts[0], 'type': none}, rule.is_planned) }} as starts_us,
             {{ resequencer.microseconds_of_time(rule.arrived_at) }} as own_us,
             unix_micros({{ names.settled_at }}) as settled_us,
             {{ names.release_position }} as position,
@@ -57,8 +68,8 @@
     _copies as (
 
         select * from _rows
-        where number = {{ resequencer.number_of(dict(rule, types={rule.number: 'string'}), resequencer.sql_text(key)) }}
-            or given = {{ resequencer.sql_text(key) }}
+        where number = {{ resequencer.order_of(rule, key) }} {{- " and verdict <> 'failure'" if rule.is_sorted }}
+            or given = array({{ texts | join(', ') }})
         order by arrived_us, {{ resequencer.is_copy('reason') }}, row_key
         limit 20
 
@@ -84,7 +95,8 @@
         arrived_us, {{ resequencer.is_copy('reason') }} as is_copy, verdict, reason, own_us, settled_us, position, settled_run,
         failed_value, starts_us,
         bigint(substring_index(row_key, '-', 1)) as landed_run, overtaken_by, timer_of, freed_by,
-        coalesce(try_add(released_before, 1), start) as missing, {{ resequencer.stored_fact('last_run', 'bake_us') }} as bake_us
+        {{ 'start' if rule.is_sorted else 'coalesce(try_add(released_before, 1), start)' }} as missing,
+        {{ resequencer.stored_bake_us('last_run') }} as bake_us
     ))) as copies
     from _copies
     inner join _causes using (row_key)
@@ -131,12 +143,13 @@
         ]) -%}
     {%- endif -%}
     {%- do return({
-        'duplicate': ['An earlier row has the same ' ~ ('key and message_id' if rule.is_sorted else 'number') ~ '.'],
+        'duplicate': ['An earlier row has the same ' ~ ('message_id' if rule.is_sorted else 'number') ~ '.'],
         'conflicting_duplicate': [
             'An earlier row has the same number, but ' ~ ('another message_id' if rule.content_id else 'other contents')
             ~ '. The counter may have restarted.'
         ],
         'after_clock': ['The clock has not reached its arrival yet.'],
+        'reopened': ['The next run judges it again.'],
         'before_start': ['The sequence starts at a higher number.'],
         'after_last': ['Another row has announced a lower last number.'],
     }.get(copy.reason, [])) -%}

@@ -15,12 +15,13 @@
     {%- set key = 'sort key' if rule.is_sorted else 'number' -%}
     {%- do return({
         'invalid_key': 'Its ' ~ key ~ ' ' ~ shown ~ ', but it must be ' ~ (
-            'a time or a whole number, like the other keys of its sequence.' if rule.is_sorted
+            'a time or a number, like the other keys of its sequence.' if rule.is_sorted
             else 'a whole number without formatting, such as 1200.'
         ),
         'no_arrival_time': 'Its arrival time ' ~ shown ~ ', but it must be a time such as 2026-01-31T12:00:00Z.'
             ~ ' Convert another form in arrived_at, as with to_timestamp or timestamp_millis.',
         'undecodable': 'Its last flag or total ' ~ shown ~ ', but a flag must be a boolean, and a total a whole number from 0 on.',
+        'rejected': 'The operation judge_again has rejected it.',
         'missing_key': 'Its ' ~ key ~ ' is null or empty.',
         'missing_sequence_id': 'A column of its sequence is null or empty.',
         'last_conflict': 'It announces a last number that contradicts an earlier announcement, or its own total.',

@@ -29,7 +29,7 @@
 {% macro _rows_of_run(table, rule, names, run) -%}
     {#- One entry per verdict and reason. `due_count` has the rows whose own wait would be over by the current time. -#}
     {%- set is_held = names.reason ~ " in ('waiting_for_predecessor', 'baking')" -%}
-    {%- set starts_us = resequencer.stored_timer_start(names, rule.is_sorted and names.sort_key, {'planned_times': rule.is_planned}) -%}
+    {%- set starts_us = resequencer.stored_timer_start(names, rule.is_sorted and {'sql': rule.key_parts[0], 'type': none}, rule.is_planned) -%}
     {%- set query -%}
         select
             verdict, reason, sum(row_count) as row_count, max(row_count) as most_in_sequence, sum(new_count) as new_count,
@@ -43,7 +43,7 @@
                 count_if({{ 'true' if run == 1 else 'startswith(' ~ resequencer.stored_row_key(table, names) ~ ", '" ~ run ~ "-')" }})
                     as new_count,
                 count_if(case
-                    when {{ is_held }} then {{ starts_us }} + {{ rule.bake_us | tojson }}
+                    when {{ is_held }} then {{ starts_us }} + {{ resequencer.stored_bake_us(names.last_run) }}
                     when {{ names.reason }} = 'after_clock' then {{ names.arrived_us }}
                 end <= unix_micros(now())) as due_count,
                 first({{ resequencer.stored_fact(names.last_run, 'clock_us') }}) as clock_us

@@ -16,11 +16,18 @@ macros:
       - {name: loaded_at, type: "optional[string]", description: "A time, a number or such a text that grows with each load. It makes verdicts final, also without store. The default is arrived_at."}
       - {name: lookback, type: any, description: "The default, all, finds new rows in every load. A duration or a number is a distance below the newest stored load."}
       - &max_lag {name: max_lag, type: "optional[string]", description: "With as_of newest: how far the clock may be behind the current time, such as 2h."}
-      - &sort_key {name: sort_key, type: "optional[string]", description: "A time, a date or a whole number that orders the rows, instead of number. It needs a bake time."}
+      - &sort_key {name: sort_key, type: any, description: "A time, a number, a text or a list of them that orders the rows, instead of number. It needs a bake time."}
       - &message_id {name: message_id, type: any, description: "The column or columns that make a row with the same number or sort key a duplicate."}
       - {name: store, type: "optional[string]", description: "delta or iceberg. It makes verdicts final, and sets the model's config."}
       - {name: strict_bake_time, type: "optional[bool]", description: "Whether a final verdict is late as soon as a higher row has baked, even within one run."}
       - &planned_times {name: planned_times, type: bool, description: "With sort_key: whether a time after its own arrival starts its timer at once."}
+      - &unique_ids {name: unique_ids, type: "optional[bool]", description: "With sort_key: whether message_id alone identifies a message. Without it, one id under two keys stops the run."}
+      - {name: bake_time_overrides, type: any, description: "For final verdicts: a relation with bake_time_ms and some columns of the sequence."}
+  - name: new_releases
+    description: The released rows of a model of final verdicts that the calling incremental model has not read yet.
+    arguments:
+      - {name: relation, type: relation, description: The model of resequence.}
+      - {name: prefix, type: string, description: That model's argument of this name.}
   - name: sequence_status
     description: One row per sequence of a relation, with its next expected number, its counts and whether it is complete.
     arguments: &arguments
@@ -40,6 +47,7 @@ macros:
       - *sort_key
       - *message_id
       - *planned_times
+      - *unique_ids
   - name: missing_numbers
     description: One row per gap in the sequences of a relation, with its range and whether it is open or skipped.
     arguments: *arguments
@@ -50,7 +58,7 @@ macros:
       - {name: sequence, type: any, description: That model's argument of this name.}
       - *end
       - {name: prefix, type: string, description: That model's argument of this name. It also starts the names of the result's columns.}
-      - {name: sort_key, type: "optional[string]", description: "That model's argument of this name. Only a CTE or a unit test needs it."}
+      - {name: sort_key, type: any, description: "That model's argument of this name. Only a CTE or a unit test needs it."}
   - name: gaps_of_verdicts
     description: The columns of missing_numbers, from the stored verdicts of a model of final verdicts.
     arguments: *of_verdicts

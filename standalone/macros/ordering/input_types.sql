@@ -5,11 +5,10 @@
           input_row      SQL for a struct of the input's columns
           tie            SQL over input_row that orders two tied copies in the same way in every run
           has_plain_key  whether the sequence is known to have no collation
-          is_time        SQL over `_typed_rows` for whether a row's sort key is a time
-          mixes_keys     whether that can differ between rows
+        with_key_kind adds further entries.
     -#}
     {%- set arguments = {
-        'sequence': rule.sequence, 'sort_key' if rule.is_sorted else 'number': [rule.number], 'arrived_at': [rule.arrived_at],
+        'sequence': rule.sequence, 'sort_key' if rule.is_sorted else 'number': rule.key_parts or [], 'arrived_at': [rule.arrived_at],
         'is_last': [rule.is_last], 'total': [rule.total], 'tiebreak': rule.tiebreak,
         'message_id': rule.message_id or rule.content_id or [],
         'loaded_at': [rule.loaded_at], 'end': [rule.end], 'as_of': [rule.clock.given],
@@ -34,12 +33,8 @@
     {%- set is_view = config.get('materialized') == 'view' -%}
     {%- set key_types = [] -%}
     {%- for sql in rule.sequence -%}{%- do key_types.append(types.get(sql, 'unknown')) -%}{%- endfor -%}
-    {%- set is_time = resequencer.is_time_key('given_number', types.get(rule.number)) if rule.is_sorted else 'false' -%}
     {%- do return(dict(
-        rule,
-        is_time=is_time if is_time in ['true', 'false'] else 'is_time_key',
-        mixes_keys=is_time not in ['true', 'false'],
-        types=types,
+        resequencer.with_key_kind(dict(rule, types=types), rule.sampled or [relation]),
         input_row=resequencer.struct_of(resequencer.named_columns(columns | list)) if columns and is_view else 'struct(*)',
         tie='input_row' if columns and resequencer.is_ordered_exactly(columns.values() | join(',')) else 'xxhash64(string(input_row))',
         has_plain_key=not modules.re.search('unknown| collate ', key_types | join(','))

@@ -6,6 +6,7 @@
           rows     the rest of a `from` clause, with the columns of `_valid_rows`
           earlier  for a later run of final_verdicts, whose rows have the further columns of `_open_rows`.
                    Its timers_from_us is the time before which no timer ends, because the bake time was another one
+        The rule's `bake_us` may name a column of the rows.
     -#}
     {%- set in_sequence = 'partition by sequence_hash, sequence_key' -%}
     {%- set by_arrival = resequencer.order_of_copies(rule, earlier) -%}
@@ -17,7 +18,7 @@
     {{ resequencer._checked_rows(rows, rule, earlier, in_sequence) }}
 
     {% if rule.is_sorted -%}
-    {{ resequencer._compared_keys(rule, in_sequence, by_arrival) }}
+    {{ resequencer.compared_keys(rule, in_sequence, by_arrival) }}
     {%- else -%}
     {{ resequencer._compared_numbers(rule, in_sequence, by_arrival) }}
     {%- endif %}
@@ -40,7 +41,7 @@
                 when is_overtaken and {{ resequencer._timer_end('arrived_us', rule, earlier) }} <= arrived_us then false
                 {%- elif rule.is_strict and rule.bake_us %}
                 -- Late: when this row arrived, a higher number had already waited for the whole bake time.
-                when {{ resequencer._timer_end('overtaken_us', rule, earlier) }} <= arrived_us then false
+                when {{ resequencer._timer_end('overtaken_us', rule, earlier, makes_late=true) }} <= arrived_us then false
                 {%- endif %}
                 else true
             end as is_accepted
@@ -302,56 +303,19 @@
     ),
 {%- endmacro %}
 
-{% macro _compared_keys(rule, in_sequence, by_arrival) -%}
-    {%- set starts_us = resequencer.timer_start('arrived_us', 'number', rule.is_time, rule.is_planned) -%}
-    _first_copies as (
-
-        {%- if rule.message_id %}
-
-        -- A later row with the same key and id is a copy. A row without an id never is.
-        select
-            *,
-            rejection is null and (
-                lag(if(rejection is null, number, null)) over copies = number and lag(message_id) over copies = message_id
-            ) is not true as is_first_copy
-        from _checked
-        window copies as ({{ in_sequence }} order by number desc, message_id asc, {{ by_arrival }})
-        {%- else %}
-
-        -- Without message_id, no row is a copy.
-        select *, rejection is null as is_first_copy from _checked
-        {%- endif %}
-
-    ),
-
-    _compared as (
-
-        -- The first row with a higher key has overtaken this row. An equal key starts its timer, too.
-        {%- if starts_us != 'arrived_us' %}
-        -- A time after its own arrival counts only from that time on.
-        {%- endif %}
-        select
-            *,
-            min(if(rejection is null, {{ starts_us }}, null)) over higher as overtaken_us,
-            min(if(rejection is null, {{ starts_us }}, null)) over equal_or_higher as baking_since_us
-        from _first_copies
-        window
-            higher as ({{ in_sequence }} order by number desc range between unbounded preceding and 1 preceding),
-            equal_or_higher as ({{ in_sequence }} order by number desc range unbounded preceding)
-
-    ),
-{%- endmacro %}
-
 {% macro _expected_number(rule, earlier) -%}
     {%- set previous = resequencer.first_not_null(['max(if(is_accepted, number, null)) over lower', earlier and 'highest_released']) -%}
     {{ resequencer.first_not_null(['try_add(' ~ previous ~ ', 1)', rule.start]) }}
 {%- endmacro %}
 
-{% macro _timer_end(start_us, rule, earlier) -%}
-    {%- set end_us, from_us = start_us ~ ' + ' ~ rule.bake_us, earlier.timers_from_us if earlier else none -%}
+{% macro _timer_end(start_us, rule, earlier, makes_late=false) -%}
+    {#- An override applies at the previous clock already. It makes no row late that arrives then, or together with the higher one. -#}
+    {%- set bake_us = 'greatest(' ~ rule.bake_us ~ ', 1)' if rule.overrides and makes_late else rule.bake_us -%}
+    {%- set end_us, from_us = start_us ~ ' + ' ~ bake_us, earlier.timers_from_us if earlier else none -%}
     {%- if from_us is none -%}
         {{ end_us }}
     {%- else -%}
+        {%- set from_us = from_us - 1 if rule.overrides and not makes_late else from_us -%}
         if({{ end_us }} < {{ from_us }}, {{ from_us }}, {{ end_us }})
     {%- endif -%}
 {%- endmacro %}

@@ -1,7 +1,7 @@
 {% macro missing_numbers(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=none,
     is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none, sort_key=none, message_id=none,
-    planned_times=false
+    planned_times=false, unique_ids=none
 ) -%}
     {%- do resequencer.refuse_sort_key('missing_numbers') if sort_key is not none -%}
     {%- set rule = resequencer.ordering_rule(

@@ -1,7 +1,7 @@
 {% macro resequence(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=none,
     is_last=none, total=none, tiebreak=none, as_of=none, prefix='', loaded_at=none, lookback=none, max_lag=none,
-    sort_key=none, message_id=none, store=none, strict_bake_time=none, planned_times=false
+    sort_key=none, message_id=none, store=none, strict_bake_time=none, planned_times=false, unique_ids=none, bake_time_overrides=none
 ) -%}
     {%- set is_final = store is not none or loaded_at is not none -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at, is_optional=false) -%}
@@ -14,11 +14,13 @@
         'sequence': sequence, 'number': number, 'arrived_at': arrived_at, 'bake_time': bake_time, 'start': start,
         'is_last': is_last, 'total': total, 'tiebreak': tiebreak, 'prefix': prefix, 'sort_key': sort_key, 'message_id': message_id,
         'as_of': 'newest' if as_of is none and is_final else as_of, 'max_lag': max_lag, 'planned_times': planned_times,
-        'strict_bake_time': not is_final if strict_bake_time is none else strict_bake_time,
+        'strict_bake_time': not is_final if strict_bake_time is none else strict_bake_time, 'unique_ids': unique_ids,
     } -%}
     {%- set load = arrived_at if loaded_at is none and is_final else loaded_at -%}
     {%- set rule = resequencer.ordering_rule(relation, loaded_at=load, lookback=lookback, **arguments) -%}
     {%- set refresh = resequencer.refresh_of_verdicts(relation, rule) -%}
+    {%- set overrides = resequencer.checked_overrides(bake_time_overrides, rule) -%}
+    {%- set rule = dict(rule, overrides=overrides, sampled=[relation] + ([this] if refresh.rows is not sameas relation else [])) -%}
 
     {%- if is_final -%}
         {%- do resequencer.configure_final_model(relation, store, rule, arguments) -%}
@@ -80,7 +82,7 @@
             {{ resequencer.verdict_columns(rule.prefix, 'accepted_count') }}
             {%- if resequencer.is_incremental_model() or resequencer.is_incremental_run() %},
             -- A new copy may take the key of another. No key ever vanishes, so a merge needs no delete.
-            {{ resequencer.row_key_of(rule, 'sequence_key', 'number', resequencer.number_of_copy(rule)) | indent(4) }} as {{ row_key }}
+            {{ resequencer.row_key_of(rule, 'sequence_key', rule.whole, resequencer.number_of_copy(rule)) | indent(4) }} as {{ row_key }}
             {%- endif %}
         from _judged
 

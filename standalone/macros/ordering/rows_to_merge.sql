@@ -97,7 +97,7 @@
     {#- SQL over `_judged`. With a collation, each spelling of a sequence counts its own copies. -#}
     {%- set spelling = ', if(' ~ resequencer.is_collated('sequence_key') ~ ', to_json(sequence_key), null)' -%}
     row_number() over (
-            partition by sequence_hash, sequence_key, number{{ spelling if not rule.has_plain_key }}
+            partition by sequence_hash, sequence_key, {{ rule.whole }}{{ spelling if not rule.has_plain_key }}
             order by {{ resequencer.order_of_copies(rule) }}
         )
 {%- endmacro %}

@@ -1,6 +1,6 @@
 {% macro rows_with_gaps(known) -%}
     {#-
-        The steps from `_verdict_rows` to `_rows_with_gaps`. A late number has arrived, so it is not missing.
+        The steps from `_verdict_rows` to `_rows_with_gaps`. A row that `is_late` has arrived, so it is not missing.
         `known` says which optional columns `_verdict_rows` has:
           start      SQL for the first number, or none if the first released number is the start
           announced  last_announced and announced_us: the last number that a row has announced, and when
@@ -106,11 +106,11 @@
 
         -- With all columns, Spark would infer constraints for minutes.
         select
-            sequence_hash, sequence_key, number, verdict, is_first_copy, ready_us, arrived_us,
+            sequence_hash, sequence_key, number, verdict, is_first_copy, ready_us, arrived_us, reason <=> 'late' as is_late,
             if(reason in ('waiting_for_predecessor', 'baking'), clock_us, null) as held_until_us,
             {%- if rule.bake_us is not none %}
             if(reason in ('waiting_for_predecessor', 'baking'),
-                {{ resequencer.timer_start('arrived_us', 'number', rule.is_time, rule.is_planned) }} + {{ rule.bake_us }}, null) as due_us,
+                {{ resequencer.timer_start('arrived_us', rule.whole, rule.is_time, rule.is_planned) }} + {{ rule.bake_us }}, null) as due_us,
             {%- endif %}
             {%- if rule.is_sorted %}
             given_number as sort_key,

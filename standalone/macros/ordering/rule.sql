@@ -1,26 +1,33 @@
 {% macro ordering_rule(
     relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix,
-    max_lag=none, loaded_at=none, lookback=none, end=none, sort_key=none, message_id=none, strict_bake_time=true, planned_times=false
+    max_lag=none, loaded_at=none, lookback=none, end=none, sort_key=none, message_id=none, strict_bake_time=true, planned_times=false,
+    unique_ids=none
 ) -%}
     {#-
         The checked arguments of resequence, sequence_status and missing_numbers. Most values are SQL, or none if the call lacks them.
         Those in `given` are as the call wrote them. with_input_types adds further entries.
           number  the argument number or sort_key. With the latter, the rule `is_sorted`
+          key_parts  the same as a list, with one entry for each part of a sort key
           start   the first number. It is none if the bake time finds it, and 'lowest_number' for 'auto' without a bake time
           message_id, content_id  the argument message_id. With a sort key it tells rows apart, and with numbers only their contents
     -#}
     {%- do resequencer.check_relation_argument(relation) -%}
+    {%- set parts = resequencer.list_argument('sort_key', sort_key) -%}
     {%- if sort_key is none -%}
         {%- do resequencer.check_argument(number is not none, 'number', none, 'given, unless the rows have a sort_key') -%}
         {%- do resequencer.check_sql_argument('number', number) -%}
     {%- else -%}
-        {%- do resequencer._check_sort_key(sort_key, bake_time, {
+        {%- do resequencer._check_sort_key(parts, bake_time, {
             'number': number, 'start': none if start == 1 else start, 'is_last': is_last, 'total': total, 'end': end,
         }) -%}
     {%- endif -%}
     {%- do resequencer.check_argument(
         planned_times is boolean and (sort_key or not planned_times), 'planned_times', planned_times,
         'true or false' if sort_key else 'left out, because it needs sort_key'
+    ) -%}
+    {%- do resequencer.check_argument(
+        unique_ids is none or (unique_ids is boolean and sort_key and message_id), 'unique_ids', unique_ids,
+        'true or false' if sort_key and message_id else 'left out, because it needs sort_key and message_id'
     ) -%}
     {%- do resequencer.check_sql_argument('arrived_at', arrived_at) -%}
     {%- do resequencer.check_argument(arrived_at or bake_time is none, 'arrived_at', none, 'given with bake_time') -%}
@@ -31,7 +38,7 @@
     {%- set is_number = modules.re.fullmatch('-?[0-9]+', start | string) and -(2 ** 63) <= start | int < 2 ** 63 -%}
     {%- do resequencer.check_argument(is_number or start == 'auto', 'start', start, "a whole number of 64 bits or 'auto'") -%}
 
-    {%- for name, sql in {'number': number, 'sort_key': sort_key, 'is_last': is_last, 'total': total}.items() if sql is string -%}
+    {%- for name, sql in {'number': number, 'is_last': is_last, 'total': total}.items() if sql is string -%}
         {%- do resequencer.check_argument(resequencer.is_one_expression(sql), name, sql, 'one column or SQL expression') -%}
     {%- endfor -%}
     {%- do resequencer.check_end(end) -%}
@@ -42,7 +49,10 @@
     {%- do return({
         'sequence': columns,
         'sequence_key': resequencer.sequence_key_of(columns),
-        'number': number or sort_key,
+        'number': number or resequencer.key_of_parts(parts),
+        'key_parts': parts or [number],
+        'text_parts': none,
+        'unique_ids': unique_ids,
         'is_sorted': sort_key is not none,
         'is_planned': planned_times,
         'message_id': ids if sort_key else [],
@@ -71,8 +81,12 @@
     ) -%}
 {%- endmacro %}
 
-{% macro _check_sort_key(sort_key, bake_time, of_numbers) -%}
-    {%- do resequencer.check_argument(sort_key is string and sort_key | trim, 'sort_key', sort_key, 'one column or SQL expression') -%}
+{% macro _check_sort_key(parts, bake_time, of_numbers) -%}
+    {%- for sql in parts or [none] -%}
+        {%- do resequencer.check_argument(
+            sql and resequencer.is_one_expression(sql), 'sort_key', sql, "one column or SQL expression, or a list such as ['time', 'offset']"
+        ) -%}
+    {%- endfor -%}
     {%- for name, value in of_numbers.items() -%}
         {%- do resequencer.check_argument(value is none, name, value, 'left out with sort_key, because it is for consecutive numbers') -%}
     {%- endfor -%}

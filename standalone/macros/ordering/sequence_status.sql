@@ -1,11 +1,11 @@
 {% macro sequence_status(
     relation, sequence=none, number=none, arrived_at=none, bake_time=none, start=none,
     is_last=none, total=none, tiebreak=none, as_of=none, prefix='', end=none, max_lag=none, sort_key=none, message_id=none,
-    planned_times=false
+    planned_times=false, unique_ids=none
 ) -%}
     {%- set rule = resequencer.ordering_rule(
         relation, sequence, number, arrived_at, bake_time, start, is_last, total, tiebreak, as_of, prefix, max_lag,
-        end=end, sort_key=sort_key, message_id=message_id, planned_times=planned_times
+        end=end, sort_key=sort_key, message_id=message_id, planned_times=planned_times, unique_ids=unique_ids
     ) -%}
     {%- do resequencer.refuse_incremental_model('sequence_status') -%}
     {%- set rule = resequencer.with_input_types(rule, relation, resequencer.known_columns(relation)) -%}
@@ -54,6 +54,7 @@
             count_if(verdict = 'pending') as pending_count,
             count_if(verdict = 'bypass') as bypass_count,
             count_if(verdict = 'failure') as failure_count,
+            count_if(is_late) as late_count,
             {%- if has_last and known.total %}
             max(if(number <= last_number and not is_before_start, unannounced_total, null)) as expected_parts,
             -- A model of final verdicts may have deleted released rows.
@@ -129,7 +130,9 @@
             timestamp(null) as {{ prefix }}held_since,
             bigint(null) as {{ prefix }}held_ms,
             {%- endif %}
-            {{ 'timestamp_micros(due_us)' if known.due else 'timestamp(null)' }} as {{ prefix }}due_at
+            {{ 'timestamp_micros(due_us)' if known.due else 'timestamp(null)' }} as {{ prefix }}due_at,
+            late_count as {{ prefix }}late_count,
+            late_count + pending_count + {{ 'failure_count' if known.sorted else 'missing_count' }} = 0 as {{ prefix }}is_all_released
         from _sequences
 
     )

@@ -42,9 +42,10 @@
         -- An invalid value becomes null. `_us` is microseconds since 1970.
         select
             *,
-            {{ resequencer.number_of(rule, 'given_number') | indent(4) }} as number,
+            {{ resequencer.order_of(rule, 'given_number') | indent(4) }} as number,
             {%- if rule.mixes_keys %}
-            {{ resequencer.is_time_key('given_number', types.get(rule.number)) }} as is_time_key,
+            {%- set first = resequencer.parts_of_key(rule, 'given_number')[0] %}
+            {{ resequencer.is_time_key(first.sql, first.type) }} as is_time_key,
             {%- endif %}
             {%- if rule.is_last %}
             {{ resequencer.exact_boolean('given_flag', types.get(rule.is_last)) }} as is_last,
@@ -95,7 +96,11 @@
 
 {% macro fault_of_row(rule) -%}
     {#- SQL over `_typed_rows`. -#}
-    {%- set types = rule.types -%}
+    {%- set types, are_empty, are_invalid = rule.types, [], [] -%}
+    {%- for part in resequencer.parts_of_key(rule, 'given_number') -%}
+        {%- do are_empty.append(resequencer.is_empty(part.sql, part.type)) -%}
+        {%- do are_invalid.append(('number.whole_' ~ loop.index if rule.is_wide else 'number') ~ ' is null') -%}
+    {%- endfor -%}
             case
                 {%- if rule.is_last and types.get(rule.is_last) != 'boolean' %}
                 when given_flag is not null and is_last is null then 'undecodable'
@@ -107,16 +112,11 @@
                 when arrived_us is null then 'no_arrival_time'
                 {%- endif %}
                 when lacks_sequence then 'missing_sequence_id'
-                when {{ resequencer.is_empty('given_number', types.get(rule.number)) }} then 'missing_key'
+                when {{ are_empty | join(' or ') }} then 'missing_key'
                 {%- if rule.is_sorted or not resequencer.always_fits_bigint(types.get(rule.number)) %}
-                when number is null then 'invalid_key'
+                when {{ are_invalid | join(' or ') }} then 'invalid_key'
                 {%- endif %}
             end
-{%- endmacro %}
-
-{% macro number_of(rule, sql) -%}
-    {#- The value `sql` of the argument number or sort_key, as a bigint. -#}
-    {%- do return((resequencer.sort_number if rule.is_sorted else resequencer.exact_bigint)(sql, rule.types.get(rule.number))) -%}
 {%- endmacro %}
 
 {% macro message_id_of(rule) -%}

@@ -66,7 +66,8 @@
         "fault = 'invalid_key'": whole_numbers ~ 'regexp_extract(' ~ number ~ ", '[0-9]+$', 0)" ~ and_start,
     }) if not rule.is_sorted and not resequencer.always_fits_bigint(rule.types.get(number)) -%}
     {%- do fixes.update({
-        "fault = 'invalid_key'": 'give a timestamp, a date, ISO 8601 text or a whole number in the argument sort_key.',
+        "fault = 'invalid_key'": 'give timestamps, dates, ISO 8601 text or numbers in the argument sort_key. Convert other forms,'
+            ~ ' as with to_timestamp or a cast. To order text byte by byte, write binary() around it.',
     }) if rule.is_sorted -%}
     'No row of the input is valid. Fix: ' || case
                 {%- for condition, fix in fixes.items() if fix %}

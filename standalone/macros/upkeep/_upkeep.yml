@@ -12,3 +12,10 @@ macros:
       - {name: model, type: string, description: The name of a model of final verdicts.}
       - {name: older_than, type: "optional[string]", description: "How long ago a row must have been settled, such as 90d."}
       - {name: input, type: "optional[string]", description: "A table or a view with the model's loads. Only a CTE or an ephemeral input needs it."}
+  - name: judge_again
+    description: "Operation: makes the rows of one sequence pending, so that the next run judges all of them together."
+    arguments:
+      - {name: model, type: string, description: The name of a model of final verdicts.}
+      - {name: sequence, type: any, description: "The sequence's value, or a list with one value per column."}
+      - {name: reject, type: "optional[string]", description: A SQL condition for wrong rows. They become failures.}
+      - {name: also, type: any, description: The tables of the consumers. The sequence is deleted from them.}

@@ -8,7 +8,7 @@
     {%- do resequencer.check_argument(input, 'input', none, "a table or a view with the model's loads, because its input is a CTE or a subquery") -%}
 
     {%- set rule = resequencer.ordering_rule(named.table, loaded_at=node.config.meta.resequencer_input.loaded_at, **named.arguments) -%}
-    {%- set names = resequencer.verdict_names(rule.prefix) -%}
+    {%- set names = resequencer.verdict_names(rule.prefix, rule.is_sorted) -%}
     {%- set row_key, count = resequencer.stored_row_key(named.table, names), 'select count(*) from ' ~ named.table -%}
     {%- set before = run_query(count).rows[0][0] -%}
     {%- do run_query(
@@ -32,6 +32,7 @@
             {%- if rule.is_sorted %}
             -- The rows of the highest released key recognize their copies, and have the last position.
             {{ names.number }} < max(if({{ position }} is null, null, {{ names.number }})) over whole
+                or {{ names.number }} = 0 and {{ names.sort_key }} <> max_by({{ names.sort_key }}, {{ position }}) over whole -- Text has 0.
                 or {{ names.verdict }} = 'failure' as is_needless
             {%- else %}
             -- Gaps and completeness need the ends of each gapless run, the late rows, and the rows with a last number or a total.

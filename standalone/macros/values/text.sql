@@ -83,3 +83,11 @@
 {% macro counted(count, one, several) -%}
     {%- do return('{:,} {}'.format(count, one if count == 1 else several)) -%}
 {%- endmacro %}
+
+{% macro text_without_zeros(sql) -%}
+    {#- The text of a value. A number has no zeros at the end of its fraction, so 7 is the same text in every type. -#}
+    {%- do return(
+        'if(typeof(' ~ sql ~ ") rlike '^(decimal|double|float)', regexp_replace(string(" ~ sql ~ '), '
+        ~ "'[.]0+$|(?<=^0)E.*|([.][0-9]*[1-9])0+$', '$1'), string(" ~ sql ~ '))'
+    ) -%}
+{%- endmacro %}

@@ -51,6 +51,8 @@ models:
       - {name: held_since, description: "{{ doc('resequence__held_since') }}"}
       - {name: held_ms, description: "{{ doc('resequence__held_ms') }}"}
       - {name: due_at, description: "{{ doc('resequence__due_at') }}"}
+      - {name: late_count, description: "{{ doc('resequence__status_late_count') }}"}
+      - {name: is_all_released, description: "{{ doc('resequence__is_all_released') }}"}
     data_tests:
       - resequencer.no_stuck_sequence:
           name: no_parcel_is_stuck

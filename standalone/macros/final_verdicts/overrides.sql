@@ -1,0 +1,56 @@
+{#- The argument bake_time_overrides. -#}
+
+{% macro checked_overrides(relation, rule) -%}
+    {#- The `relation`, its `types`, and the `columns` of the sequence that it has. A CTE is taken to have all of them. -#}
+    {%- if relation is none -%}{%- do return(none) -%}{%- endif -%}
+    {%- set plain = [] -%}
+    {%- for sql in rule.sequence if modules.re.fullmatch('\\w+|`[^`]+`', sql) -%}{%- do plain.append(sql) -%}{%- endfor -%}
+    {%- do resequencer.check_argument(
+        rule.loaded_at and plain and (relation is string or relation.identifier is defined), 'bake_time_overrides', relation | string,
+        'left out, because it needs store' if not rule.loaded_at else 'left out, because sequence names no column' if not plain
+        else 'a ref(), a source() or the name of a table'
+    ) -%}
+
+    {%- set types, columns = resequencer.known_columns(relation), [] -%}
+    {%- for sql in plain if not types or resequencer.stored_type(sql | trim('`'), types) -%}{%- do columns.append(sql) -%}{%- endfor -%}
+    {%- do resequencer.check_argument(
+        columns and (not types or resequencer.stored_type('bake_time_ms', types)), 'bake_time_overrides', relation | string,
+        'a relation with the column bake_time_ms, and with one or more of: ' ~ plain | join(', ')
+    ) -%}
+    {%- do return({'relation': relation, 'types': types, 'columns': columns}) -%}
+{%- endmacro %}
+
+{% macro timed_rows(rows, rule) -%}
+    {#- The steps up to `_timed_rows`, which adds `override_us` and `bake_us` to the step `rows`. A seed guesses types, so keys are text. -#}
+    {%- set overrides, own, given = rule.overrides, [], [] -%}
+    {%- for sql in overrides.columns -%}
+        {%- do own.append(resequencer.text_without_zeros('sequence_key.' ~ sql)) -%}
+        {%- do given.append(resequencer.text_without_zeros(sql)) -%}
+    {%- endfor -%}
+    {%- set ms = resequencer.exact_bigint('bake_time_ms', resequencer.stored_type('bake_time_ms', overrides.types)) -%}
+    _overrides as (
+
+        -- One row per overridden sequence, or per group of them.
+        select
+            overridden,
+            case
+                when count(*) > 1 then raise_error('bake_time_overrides has two rows for ' || string(overridden) || '. Fix: keep one.')
+                when max(ms) between 0 and 3153600000000 and not exists(overridden, part -> isnull(part)) then max(ms) * 1000
+                else raise_error('bake_time_overrides has an invalid row for ' || string(overridden)
+                    || '. Fix: fill each column of the sequence, and give a whole number from 0 on as bake_time_ms.')
+            end as override_us
+        from (select array({{ given | join(', ') }}) as overridden, {{ ms }} as ms from {{ overrides.relation }})
+        group by overridden
+
+    ),
+
+    _timed_rows as (
+
+        select /*+ broadcast(_overrides) */
+            *, nvl(override_us, {{ 4000000000000000000 if rule.bake_us is none else rule.bake_us }}) as bake_us
+            {{- ' -- That long is forever.' if rule.bake_us is none }}
+        from {{ rows }}
+        left join _overrides on overridden = array({{ own | join(', ') }})
+
+    ),
+{%- endmacro %}

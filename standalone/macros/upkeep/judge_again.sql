@@ -1,0 +1,65 @@
+{% macro judge_again(model, sequence=none, reject=none, also=none) -%}
+    {#-
+        An operation. It makes the rows of one sequence pending, so that the next run judges all of them together.
+        The tables in `also` lose the sequence first. After an interruption, the same command can be repeated.
+    -#}
+    {%- set node = resequencer.model_with('name', model, 'model', model) -%}
+    {%- set named = resequencer.named_model(model, node) -%}
+    {%- set table, names = named.table, resequencer.verdict_names(named.arguments.prefix) -%}
+    {%- set rows = resequencer.rows_with_values(resequencer.list_argument('sequence', named.arguments.sequence), 'sequence', sequence) -%}
+    {%- do resequencer.check_sql_argument('reject', reject) -%}
+    {%- do resequencer._check_consumers_are_named(node) if also is none -%}
+
+    {%- set is_rejected = '(' ~ (reject or 'false') ~ '\n) is true' -%}
+    {%- set rows_to_change = rows ~ ' and ' ~ names.verdict ~ " <> 'failure'" -%}
+    {%- set counts -%}
+        select
+            count(*) as row_count, count_if({{ is_rejected }}) as rejected_count,
+            nvl(max({{ names.release_position }}), 0) > count({{ names.release_position }}) as lacks_rows
+        from {{ table }}
+        where {{ rows_to_change }}
+    {%- endset -%}
+    {%- set found = resequencer.first_row(counts) -%}
+    {%- do resequencer.check_argument(found.row_count, 'sequence', sequence, 'a sequence with valid rows in ' ~ model) -%}
+    {%- do resequencer.check_argument(not reject or found.rejected_count, 'reject', reject, 'true for a valid row of that sequence') -%}
+    {%- do resequencer.check_argument(not found.lacks_rows, 'sequence', sequence, 'a sequence whose old rows have not been deleted') -%}
+
+    {%- set consumers = resequencer.list_argument('also', also, 'a table or a list of tables') -%}
+    {%- for consumer in consumers -%}
+        {%- do resequencer.check_argument(
+            names.settled_run in resequencer.types_of_columns(consumer) and names.last_run not in resequencer.types_of_columns(consumer),
+            'also', consumer, 'a consumer of new_releases'
+        ) -%}
+    {%- endfor -%}
+    {%- for consumer in consumers -%}{%- do run_query('delete from ' ~ consumer ~ ' where ' ~ rows) -%}{%- endfor -%}
+
+    {#- A rejected row stays stored, so the input cannot bring it back. -#}
+    {%- set stored, changes = resequencer.types_of_columns(table), [] -%}
+    {%- for name, (if_rejected, otherwise) in {
+        names.verdict: ("'failure'", "'pending'"), names.reason: ("'rejected'", "'reopened'"),
+        names.settled_run: (names.run, 'null'), names.settled_at: ('timestamp_micros(' ~ names.arrived_us ~ ')', 'null'),
+        names.number: ('null', names.number),
+    }.items() if name in stored -%}
+        {%- do changes.append(name ~ ' = if(' ~ is_rejected ~ ', ' ~ if_rejected ~ ', ' ~ otherwise ~ ')') -%}
+    {%- endfor -%}
+    {%- for name in [names.release_position, names.lateness_ms, names.last_number] if name in stored -%}
+        {%- do changes.append(name ~ ' = null') -%}
+    {%- endfor -%}
+    {%- do run_query('update ' ~ table ~ ' set ' ~ changes | join(', ') ~ ' where ' ~ rows_to_change) -%}
+    {%- do print('{}: {} pending, and {:,} rejected. Run the model and its consumers.'.format(
+        model, resequencer.counted(found.row_count - found.rejected_count, 'row is', 'rows are'), found.rejected_count
+    )) -%}
+{%- endmacro %}
+
+{% macro _check_consumers_are_named(node) -%}
+    {%- set consumers = [] -%}
+    {%- for other in graph.nodes.values() if other.config.get('materialized') == 'incremental' -%}
+        {%- do consumers.append(other.relation_name) if node.unique_id in other.depends_on.get('nodes', []) -%}
+    {%- endfor -%}
+    {%- if consumers -%}
+        {%- do exceptions.raise_compiler_error(
+            'The next run releases this sequence again, so its consumers would have its rows twice. Fix: give the argument also: ['
+            ~ consumers | join(', ') ~ '] to delete the sequence from them, or also: [] if they replace their rows.'
+        ) -%}
+    {%- endif -%}
+{%- endmacro %}

@@ -1,0 +1,109 @@
+"""Each procedure of the manual's page Repair leaves a consumer with every row once."""
+
+import shlex
+
+import pytest
+from tests.support.manual import blocks, read
+from tests.support.user_project import FILE_FORMAT
+
+PAGE = read("docs/model/repair.md")
+MODEL, CONSUMER, STATUS, GAPS = (
+    text.replace("'delta'", repr(FILE_FORMAT))
+    for text in blocks(read("docs/model/final-verdicts.md"), "sql")[:4]
+)
+COLUMNS = "order_id int, version int, minute int, boot_id int"
+INPUT = "select order_id, version, timestamp_seconds(60 * minute) as received_at{} from {}"
+
+
+def section(title):
+    return PAGE.split(f"## {title}\n")[1].split("\n## ")[0]
+
+
+def commands(user, title):
+    lines = blocks(section(title), "sh")[0].replace("shop.", f"{user.schema}.").splitlines()
+    return [shlex.split(line)[1:] for line in lines]
+
+
+def land(user, *rows, more=""):
+    """The earlier loads expire."""
+    table = user.replace("raw", COLUMNS, [(*row, None)[:4] for row in rows]).strip("'")
+    user.models(order_events=INPUT.format(more, table))
+
+
+def consumed(user):
+    rows = user.rows(
+        "select order_id, version from {s}.consumer order by order_id, settled_run, release_position"
+    )
+    return {order: [version for other, version in rows if other == order] for order, _ in rows}
+
+
+def test_incremental_repairs_of_a_backfill_a_lost_number_and_a_wrong_one(user):
+    user.models(ordered_versions=MODEL, consumer=CONSUMER)
+    land(user, (7, 1, 0), (7, 4, 1), (8, 1, 0), (9, 1, 0), (9, 2, 1), (9, 30000, 2), (8, 3, 20))
+    user.dbt("run")
+    land(user, (7, 2, 21), (7, 3, 21), (9, 3, 21), (9, 4, 21))
+    user.dbt("run")
+    assert consumed(user) == {7: [1, 4], 8: [1], 9: [1, 2, 30000]}
+    status, gaps = user.compiled(STATUS, GAPS)
+    whole = f"select late_count, is_all_released from ({status}) order by order_id"
+    assert user.rows(whole) == [(2, False), (0, False), (2, False)]
+
+    backfill, run = commands(user, "A backfill")
+    without_consumers = [*backfill[:-1], "{model: ordered_versions, sequence: 7}"]
+    assert f"also: [{user.schema}.consumer]" in user.refusal(*without_consumers)
+    user.dbt(*backfill)
+    user.dbt(*commands(user, "A wrong or far too high number")[0])
+    (user.root / "seeds").mkdir()
+    (user.root / "seeds/bake_times.csv").write_text(blocks(section("A lost number"), "csv")[0])
+    user.models(ordered_versions=MODEL.replace("store=", "bake_time_overrides=ref('bake_times'), store="))
+    seed, run_again = commands(user, "A lost number")
+    assert run == run_again
+    user.dbt(*seed)
+    user.dbt(*run)
+    assert consumed(user) == {7: [1, 2, 3, 4], 8: [1, 3], 9: [1, 2, 3, 4]}
+    assert user.rows(whole) == [(0, True), (0, False), (0, True)]
+    assert user.rows(gaps) == [(8, 2, 2, "skipped")]
+    assert user.rows("select version from {s}.ordered_versions where reason = 'rejected'") == [(30000,)]
+
+    # The rebuilt model has the consumer's run number, but other rows in that run.
+    user.rows("delete from {s}.consumer where settled_run > 1")
+    user.dbt(
+        "run", "--select", "ordered_versions", "--full-refresh", "--vars", "resequencer__expired_rows: drop"
+    )
+    assert "It was rebuilt or restored" in user.refusal("run", "--select", "consumer")
+
+
+@pytest.mark.skipif(FILE_FORMAT != "delta", reason="The refresh keeps expired rows only on Delta.")
+@pytest.mark.long(part="standalone")
+def test_repairs_of_a_restart_a_renamed_column_and_a_bad_load(user):
+    user.models(ordered_versions=MODEL, consumer=CONSUMER, status=STATUS, gaps=GAPS)
+    land(user, (7, 1, 0), (7, 2, 1))
+    user.dbt("run")
+    land(user, (7, 1, 2, 1), (7, 2, 3, 1), more=", boot_id")
+    user.dbt("run")
+    assert consumed(user) == {7: [1, 2]}
+    (sequence,) = blocks(section("A restart"), "text")
+    edited = {"ordered_versions": MODEL, "status": STATUS, "gaps": GAPS}
+    user.models(
+        **{name: text.replace("sequence='order_id'", sequence.strip()) for name, text in edited.items()}
+    )
+    user.dbt(*commands(user, "A restart")[0])
+    assert sorted(consumed(user)[7]) == [1, 1, 2, 2]
+
+    table = user.replace("renamed", "order_id int, revision int, received_at string, boot_id int", [(7, 3, "1970-01-01 00:04:00Z", 1)])  # fmt: skip
+    user.models(
+        raw_events=f"select * except (received_at), timestamp(received_at) as received_at from {table[1:-1]}"
+    )
+    user.models(order_events="select * from {{ ref('raw_events') }}")
+    assert "version" in user.refusal("run")
+    user.models(order_events=blocks(section("A renamed column"), "sql")[0].replace(" from", ", boot_id from"))
+    ((before,),) = user.rows("select max(version) from (describe history {s}.ordered_versions)")
+    user.dbt(*commands(user, "A renamed column")[0])
+    assert sorted(consumed(user)[7]) == [1, 1, 2, 2, 3]
+
+    user.rows(f"restore table {{s}}.ordered_versions to version as of {before}")
+    user.dbt("run", "--select", "ordered_versions")
+    assert "It was rebuilt or restored" in user.refusal("run", "--select", "consumer")
+    user.rows("delete from {s}.consumer where settled_run > 1")
+    user.dbt("run", "--select", "consumer")
+    assert sorted(consumed(user)[7]) == [1, 1, 2, 2, 3]
