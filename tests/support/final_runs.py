@@ -66,4 +66,4 @@ def effective_arrivals(runs, clocks_us):
 
 def assert_equal(found, wanted, what):
     found, wanted = Counter(map(tuple, found)), Counter(wanted)
-    assert (sorted(found - wanted, key=str)[:4], sorted(wanted - found, key=str)[:4]) == ([], []), what
+    assert found == wanted, (what, sorted(found - wanted, key=str)[:4], sorted(wanted - found, key=str)[:4])

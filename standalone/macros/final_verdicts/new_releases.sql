@@ -18,7 +18,8 @@
 
     {%- set internal = ['_row_key'] -%}
     {%- for name in names.values() if name.startswith(prefix ~ '_') -%}{%- do internal.append(name) -%}{%- endfor -%}
-    select {{ resequencer.named_columns(columns | reject('in', internal) | list).values() | join(', ') or '*' }}, {{ id }} as {{ run_id }}
+    {%- set public = resequencer.named_columns(columns | reject('in', internal) | list).values() | join(', ') if columns else '*' -%}
+    select {{ public }}, {{ id }} as {{ run_id }}
     from {{ relation }}
     where {{ names.verdict }} = 'released'{{ ' and false' if is_partial else ' and ' ~ run ~ ' > ' ~ read.run if read }}
 {%- endmacro %}

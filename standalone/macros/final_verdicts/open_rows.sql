@@ -7,6 +7,9 @@
     {%- set of_history = [] -%}
     {%- for name in of_row -%}{%- do of_history.append(name if name in ['message_id', 'content'] else 'null') -%}{%- endfor -%}
     {%- set clock, load = previous_run.clock_us, resequencer.same_load(previous_run.cursor) -%}
+    {#- A pending row has lost its own time. But the counter in its key has the order of its run's rows with one number. -#}
+    {%- set own_us = 'arrived_us' if resequencer.compares_arrivals(rule)
+        else "nvl(bigint(substring_index(stored.pending_key, '-', -1)), arrived_us)" -%}
     _read_and_settled as (
 
         -- The rows that this run has read, and the history of their sequences.
@@ -58,7 +61,7 @@
 
         -- A new row counts from the previous run's clock, so that it cannot change the past. That is its effective arrival.
         select
-            sequence_key, sequence_hash, number, arrived_us as own_us, {{ of_row | join(', ') }},
+            sequence_key, sequence_hash, number, {{ own_us }} as own_us, {{ of_row | join(', ') }},
             history is null as is_open,
             {%- if clock is none %}
             arrived_us,

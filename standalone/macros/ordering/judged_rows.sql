@@ -160,10 +160,10 @@
 {% macro order_of_copies(rule, earlier=none) -%}
     {#- Copies are in the order of arrival. Rows with one effective arrival are in the order of their runs. -#}
     {%- set parts = ['arrived_us'] + (['landed_run', 'own_us'] if earlier else []) + (['tiebreak'] if rule.tiebreak else []) -%}
-    {%- do return(((['arrival'] if resequencer._compares_arrivals(rule) else parts) + [rule.tie]) | join(' asc, ') ~ ' asc') -%}
+    {%- do return(((['arrival'] if resequencer.compares_arrivals(rule) else parts) + [rule.tie]) | join(' asc, ') ~ ' asc') -%}
 {%- endmacro %}
 
-{% macro _compares_arrivals(rule) -%}
+{% macro compares_arrivals(rule) -%}
     {#- Only these rules need the order of different numbers that arrive at the same time. -#}
     {%- do return(rule.has_last or (rule.is_strict and rule.bake_us == 0)) -%}
 {%- endmacro %}
@@ -210,7 +210,7 @@
         -- A rejected row has no effect on the others.
         select
             *,
-            {%- if resequencer._compares_arrivals(rule) %}
+            {%- if resequencer.compares_arrivals(rule) %}
             {{ resequencer._arrival(rule, earlier) }} as arrival,
             {%- endif %}
             {%- if rule.has_last %}
