@@ -9,8 +9,15 @@
 {%- endmacro %}
 
 {% macro is_partial_run() -%}
-    {#- Whether --sample or --empty hides rows of the input. -#}
-    {%- do return(true if invocation_args_dict.get('sample') or invocation_args_dict.get('empty') else false) -%}
+    {#- Whether --sample or --empty hides rows of the input. dbt 2 gives no argument for them, but its whole command line. -#}
+    {%- if dbt_version.startswith('1.') -%}
+        {%- do return(true if invocation_args_dict.get('sample') or invocation_args_dict.get('empty') else false) -%}
+    {%- endif -%}
+    {%- set command = invocation_args_dict.get('invocation_command') or flags.INVOCATION_COMMAND -%}
+    {%- if execute and not command -%}
+        {%- do exceptions.raise_compiler_error('dbt ' ~ dbt_version ~ ' does not say whether this run has --sample. Fix: use dbt-core 1.') -%}
+    {%- endif -%}
+    {%- do return(modules.re.search(' --(sample|empty)\\b', command or '') is not none or env_var('DBT_SAMPLE', '') != '') -%}
 {%- endmacro %}
 
 {% macro check_first_build() -%}

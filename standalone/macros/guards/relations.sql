@@ -5,13 +5,22 @@
 
 {% macro has_pre_hook() -%}
     {#- dbt runs a pre-hook after it has compiled the model. So the input may then have rows that no macro has seen. -#}
-    {%- do return(true if model.config.get('pre-hook') or config.get('sql_header') else false) -%}
+    {%- do return(resequencer.pre_hooks() | length > 0) -%}
+{%- endmacro %}
+
+{% macro pre_hooks() -%}
+    {#- The SQL of each pre-hook, and the header. dbt 2 names them pre_hook. -#}
+    {%- set given, hooks = model.config.get('pre-hook') or model.config.get('pre_hook') or [], [] -%}
+    {%- for hook in ([given] if given is string or given is mapping else given) -%}
+        {%- do hooks.append(hook if hook is string else hook.sql) -%}
+    {%- endfor -%}
+    {%- do return((hooks + [config.get('sql_header')]) | select | list) -%}
 {%- endmacro %}
 
 {% macro creating_hooks() -%}
     {#- The text of the pre-hooks that create something, in lower case. -#}
     {%- set creating = [] -%}
-    {%- for hook in (model.config.get('pre-hook') or []) | map(attribute='sql') | list + [config.get('sql_header') or ''] -%}
+    {%- for hook in resequencer.pre_hooks() -%}
         {%- do creating.append(hook | lower) if modules.re.search('(?i)\\b(create|declare)\\b', hook) -%}
     {%- endfor -%}
     {%- do return(creating | join(' ')) -%}
