@@ -33,8 +33,7 @@ models:
     routing: {+docs: *input}
     counter: {+docs: *input}
     batch: {+tags: [batch], +docs: &decision {node_color: "#7d8796"}}
-    # Selectors that were written for 0.2.0 use the tag release.
-    ordering: {+tags: [ordering, release], +docs: *decision}
+    ordering: {+tags: [ordering], +docs: *decision}
     features: {+tags: [features], +docs: *decision}
     ledger: {+tags: [ledger], +docs: *decision, resequencer__ledger: {+docs: &state {node_color: "#d8402f"}}}
     delivery: {+tags: [delivery], +docs: &outlet {node_color: "#3c9d5b"}}

@@ -48,10 +48,9 @@ def generated_files(root: Path) -> dict[Path, str]:
 def _variables(rules: Section) -> str:
     lines = ["", "vars:", f"  # {PAGE.as_posix()} describes every setting.", ""]
     for name, rule in rules.items():
-        if not rule.get("retired"):
-            default = rule.get("default")
-            value = rule.get("in_project", None if default in ([], {}) else default)
-            lines += [f"  # {plain_text(rule['about'])}", f"  {name}: {_as_yaml(value)}"]
+        default = rule.get("default")
+        value = rule.get("in_project", None if default in ([], {}) else default)
+        lines += [f"  # {plain_text(rule['about'])}", f"  {name}: {_as_yaml(value)}"]
     return "\n".join(lines) + "\n"
 
 

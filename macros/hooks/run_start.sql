@@ -111,7 +111,6 @@
     {%- do check_variable_names() -%}
     {%- set checked = settings() -%}
     {%- do check_extra_views() -%}
-    {%- do warn_of_retired_settings() -%}
     {%- do warn_of_unscoped_properties(forwarding_rules()) -%}
 
     {%- if checked.advice and is_empty_run() and flags.WHICH in ['run', 'build'] -%}

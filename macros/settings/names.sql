@@ -20,15 +20,6 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro warn_of_retired_settings() -%}
-    {#- Warns about a setting that an earlier release had, and that is still accepted. -#}
-    {%- if execute and var('resequencer__part_size', none) is not none -%}
-        {%- do exceptions.warn(
-            'resequencer__part_size has no effect, because long sequences are no longer cut into parts. You can remove the setting.'
-        ) -%}
-    {%- endif -%}
-{%- endmacro %}
-
 {% macro unknown_name_error(setting, name, candidates) -%}
     {#-
         Stops the run for an unknown name. For a ruleset field of another system, the error gives our name. For a field of restart, it shows

@@ -174,10 +174,6 @@ def test_show_fits_a_terminal_and_keeps_a_pipe_whole(user):
     assert '"status":"created"}' in user("resequencer show released")
 
 
-def test_a_released_module_name_works_from_the_wheel(user):
-    assert user("python -m resequencer.why --help").startswith("usage: resequencer why")
-
-
 def test_plain_dbt_uses_the_server_and_does_not_parse_for_a_new_clock(user):
     count_runs()
     printed = user(f"""dbt run --vars '{{resequencer__as_of: "{datetime.now(UTC).isoformat()}"}}'""")

@@ -89,7 +89,9 @@ class ProcessProject:
     def follow(self, every: str, *arguments: str, **variables: Any) -> subprocess.Popen[str]:
         """Starts continuous mode with its own target folder, log folder and process group."""
         return self._start(
-            ["resequencer.follow", "--every", every, "--"], *self._arguments("follow", variables), *arguments
+            ["resequencer", "follow", "--every", every, "--"],
+            *self._arguments("follow", variables),
+            *arguments,
         )
 
     def _arguments(self, name: str, variables: Mapping[str, Any]) -> list[str]:

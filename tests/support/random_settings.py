@@ -119,7 +119,7 @@ KINDS = [
         passthrough_columns=[["a", Fields("name", name=["b.c"], alias=["d"], type=["Long", "decimal(5, 2)"], transform_sql=["{{ a() }}"])]],
         as_of=["newest", " now", "2026-01-31 12:00"], what_if_from=["2026-01-31"], batch=[3], tidy_every=["8"], compile_from=[0],
         keep_versions=TIMES, advice_slice=[*TIMES, "auto"], lean=[True, "true"], python_models=["False"], producer=["p"],
-        extra_views=[["resequencer__a"]], part_size=[5], sequence_class=["c"], policies=[[{}]], forwarding=[[{}]], **AROUND,
+        extra_views=[["resequencer__a"]], sequence_class=["c"], policies=[[{}]], forwarding=[[{}]], **AROUND,
         resend=[Fields(chunk=[5], wait=TIMES, factor=[1.5, 0.5, "3"], most=[7])],
         counter=[Fields("relation cursor by order_by", relation=["a.b", "(select 1)"], cursor=["c"], by=["b"], order_by=["a, b"])],
         throughput=[Fields(

@@ -1,4 +1,4 @@
-"""The Python names and commands that any release has documented keep working."""
+"""The Python names and commands of the manual work."""
 
 from __future__ import annotations
 
@@ -31,14 +31,8 @@ def python(*arguments: str) -> subprocess.CompletedProcess[str]:
     [
         ("deliveries", "Folder", "deliveries"),
         ("deliveries", "Relation", "deliveries"),
-        ("consumer", "Consumer", "consumer"),
-        ("deliveries", "Deliveries", "deliveries"),
-        ("deliveries", "Delivery", "deliveries"),
-        ("leases", "Session", "leases"),
-        ("processor", "work", "loop"),
         ("handover", "NEXT", "handover"),
         ("leases", "LeaseStorageWarning", "leases"),
-        ("leases", "ProcessorError", "errors"),
         ("processor", "LeaseLostError", "leases"),
         ("processor", "Message", "messages"),
         ("processor", "Processor", "processor"),
@@ -69,7 +63,6 @@ def test_a_processor_takes_the_documented_arguments(
 
 @pytest.mark.parametrize("module", ["advice.calibration", "sample"])
 def test_a_documented_module_has_an_entry_point(module: str) -> None:
-    """test_released_imports.py runs the other modules."""
     source = Path(find_spec(f"resequencer.{module}").origin).read_text(encoding="utf-8")
     assert 'if __name__ == "__main__":' in source
 
@@ -83,8 +76,8 @@ def test_the_advice_for_a_model_takes_the_documented_arguments(name: str) -> Non
     assert {one: parameters[one].default for one in defaults} == defaults
 
 
-def test_the_processor_module_has_the_documented_options() -> None:
-    assert set(OPTIONS) <= set(python("-m", "resequencer.processor", "--help").stdout.split())
+def test_the_command_process_has_the_documented_options() -> None:
+    assert set(OPTIONS) <= set(python("-m", "resequencer", "process", "--help").stdout.split())
 
 
 def test_the_help_of_process_does_not_import_spark() -> None:

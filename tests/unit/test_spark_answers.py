@@ -29,10 +29,6 @@ def test_control_characters_are_escaped(call_macro):
     assert call_macro("printable", text="ä\x1b[2J\n\x9b") == r"ä\x1b[2J\n\x9b"
 
 
-def test_the_tag_release_selects_the_ordering_steps(call_macro):
-    assert "release" in call_macro.manifest.nodes["model.resequencer.int_resequencer__verdicts"].tags
-
-
 def test_a_spark_before_4_is_refused(call_macro):
     call_macro("check_spark_version", version="4.0.1 29434ea7")
     with pytest.raises(CompilationError, match=r"Spark has version 3\.5\.10, but resequencer needs Spark 4"):

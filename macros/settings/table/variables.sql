@@ -2,7 +2,6 @@
 # The variables. Their order is part of the hash that state:modified compares (config_with_settings).
 #   one_run     the setting is meant for one run, so that hash leaves it out
 #   in_project  the value in dbt_project.yml, if it is not the default
-#   retired     dbt_project.yml leaves the setting out
 settings:
   resequencer__landing: {kind: mapping, fields: *landing, deferred: true, in_project: {format: json, path: seeds/landing},
     see: files, about: "Where messages arrive: files, Kafka topics or a Delta table."}
@@ -116,6 +115,4 @@ settings:
     about: "Enables all data tests in a lean project."}
   resequencer__blocked_after: {kind: duration, default: 1h, as: blocked_after_us,
     about: "The test `no_blocked_sequences` warns if a message has waited longer than this."}
-  resequencer__part_size: {kind: any, retired: true, gives: [],
-    about: "Retired. It has no effect, and a run warns of it."}
 {%- endmacro %}

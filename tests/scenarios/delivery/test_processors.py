@@ -307,7 +307,7 @@ class Fight:
 
     def start(self, name: str) -> subprocess.Popen[str]:
         return subprocess.Popen(
-            [sys.executable, "-m", "resequencer.processor", "--name", name, "--sessions", str(self.sessions_each), "--seconds", str(self.seconds),
+            [sys.executable, "-m", "resequencer", "process", "--name", name, "--sessions", str(self.sessions_each), "--seconds", str(self.seconds),
              "--poll", "0.5", "--deliveries-path", str(self.folder / "deliveries"), "--",
              sys.executable, str(self.folder / "consumer.py"), str(self.folder / f"{name}.log"), str(self.pause)],
             cwd=ROOT, env=self.project._environment(), text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
