@@ -21,7 +21,7 @@
 {%- endmacro %}
 
 {% macro timed_rows(rows, rule) -%}
-    {#- The steps up to `_timed_rows`, which adds `override_us` and `bake_us` to the step `rows`. A seed guesses types, so keys are text. -#}
+    {#- The steps up to `_timed_rows`, which adds `override_us` and `bake_us` to the step `rows`. Keys are compared as text. -#}
     {%- set overrides, own, given = rule.overrides, [], [] -%}
     {%- for sql in overrides.columns -%}
         {%- do own.append(resequencer.text_without_zeros('sequence_key.' ~ sql)) -%}

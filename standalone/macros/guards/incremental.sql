@@ -15,7 +15,7 @@
     {%- endif -%}
     {%- set command = invocation_args_dict.get('invocation_command') or flags.INVOCATION_COMMAND -%}
     {%- if execute and not command -%}
-        {%- do exceptions.raise_compiler_error('dbt ' ~ dbt_version ~ ' does not say whether this run has --sample. Fix: use dbt-core 1.') -%}
+        {%- do exceptions.raise_compiler_error('dbt ' ~ dbt_version ~ ' does not say whether this run has --sample. Fix: use dbt 1.') -%}
     {%- endif -%}
     {%- do return(modules.re.search(' --(sample|empty)\\b', command or '') is not none or env_var('DBT_SAMPLE', '') != '') -%}
 {%- endmacro %}

@@ -53,7 +53,8 @@
             {{ names.verdict }} as verdict,
             {{ names.reason }} as reason,
             {{ names.arrived_us }} as arrived_us,
-            {{ resequencer.stored_timer_start(names, rule.is_sorted and {'sql': rule.key_parts[0], 'type': none}, rule.is_planned) }} as starts_us,
+            {{ resequencer.stored_timer_start(names, rule.is_sorted and {'sql': rule.key_parts[0], 'type': none}, rule.is_planned) }}
+                as starts_us,
             {{ resequencer.microseconds_of_time(rule.arrived_at) }} as own_us,
             unix_micros({{ names.settled_at }}) as settled_us,
             {{ names.release_position }} as position,

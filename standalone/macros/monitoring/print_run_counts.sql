@@ -29,7 +29,8 @@
 {% macro _rows_of_run(table, rule, names, run) -%}
     {#- One entry per verdict and reason. `due_count` has the rows whose own wait would be over by the current time. -#}
     {%- set is_held = names.reason ~ " in ('waiting_for_predecessor', 'baking')" -%}
-    {%- set starts_us = resequencer.stored_timer_start(names, rule.is_sorted and {'sql': rule.key_parts[0], 'type': none}, rule.is_planned) -%}
+    {%- set first_part = rule.is_sorted and {'sql': rule.key_parts[0], 'type': none} -%}
+    {%- set starts_us = resequencer.stored_timer_start(names, first_part, rule.is_planned) -%}
     {%- set query -%}
         select
             verdict, reason, sum(row_count) as row_count, max(row_count) as most_in_sequence, sum(new_count) as new_count,

@@ -20,7 +20,8 @@
 {%- endmacro %}
 
 {% macro is_binary_part(sql, type) -%}
-    {%- do return(type == 'binary' or modules.re.fullmatch('(?is)\\s*(binary\\s*[(].*|cast\\s*[(].* as binary\\s*)[)]\\s*', sql) is not none) -%}
+    {%- set is_cast = modules.re.fullmatch('(?is)(binary\\s*[(].*|cast\\s*[(].* as binary\\s*)[)]', sql | trim) is not none -%}
+    {%- do return(type == 'binary' or is_cast) -%}
 {%- endmacro %}
 
 {% macro with_key_kind(rule, tables) -%}
@@ -32,7 +33,9 @@
           is_time     SQL over `_typed_rows` for whether the first part is a time
           mixes_keys  whether that can differ between rows
     -#}
-    {%- if not rule.is_sorted -%}{%- do return(dict(rule, is_wide=false, whole='number', is_time='false', mixes_keys=false)) -%}{%- endif -%}
+    {%- if not rule.is_sorted -%}
+        {%- do return(dict(rule, is_wide=false, whole='number', is_time='false', mixes_keys=false)) -%}
+    {%- endif -%}
     {%- set rule = dict(rule, text_parts=resequencer._sampled_text_parts(rule, tables)) if rule.text_parts is none else rule -%}
     {%- set parts = resequencer.parts_of_key(rule, 'given_number') -%}
     {%- set is_time = 'false' if parts[0].is_text else resequencer.is_time_key(parts[0].sql, parts[0].type) -%}

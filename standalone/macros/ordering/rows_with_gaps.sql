@@ -89,6 +89,7 @@
     {%- set total = resequencer.unannounced_total(rule) -%}
     {%- set end = rule.end and resequencer.expected_end('given_end', rule.types.get(rule.end)) -%}
     {%- set kept = (['lacks_sequence', 'given_end'] if end else []) + (['given_number'] if is_guarded or rule.is_sorted else []) -%}
+    {%- set starts_us = resequencer.timer_start('arrived_us', rule.whole, rule.is_time, rule.is_planned) -%}
     {%- set steps -%}
     {{ resequencer.input_rows(relation, rule) }}
 
@@ -110,7 +111,7 @@
             if(reason in ('waiting_for_predecessor', 'baking'), clock_us, null) as held_until_us,
             {%- if rule.bake_us is not none %}
             if(reason in ('waiting_for_predecessor', 'baking'),
-                {{ resequencer.timer_start('arrived_us', rule.whole, rule.is_time, rule.is_planned) }} + {{ rule.bake_us }}, null) as due_us,
+                {{ starts_us }} + {{ rule.bake_us }}, null) as due_us,
             {%- endif %}
             {%- if rule.is_sorted %}
             given_number as sort_key,

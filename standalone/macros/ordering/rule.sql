@@ -84,7 +84,7 @@
 {% macro _check_sort_key(parts, bake_time, of_numbers) -%}
     {%- for sql in parts or [none] -%}
         {%- do resequencer.check_argument(
-            sql and resequencer.is_one_expression(sql), 'sort_key', sql, "one column or SQL expression, or a list such as ['time', 'offset']"
+            sql and resequencer.is_one_expression(sql), 'sort_key', sql, 'one column or SQL expression, or a list of them'
         ) -%}
     {%- endfor -%}
     {%- for name, value in of_numbers.items() -%}

@@ -109,7 +109,7 @@
 {%- endmacro %}
 
 {% macro _text_order_error(part) -%}
-    {{ part }} is text, so 9 counts as newer than 10. Fix: write cast({{ part }} as decimal(38,0)) in order_by, or to_timestamp if it is a time.
+    {{ part }} is text, so 9 counts as newer than 10. Fix: write cast({{ part }} as decimal(38,0)) in order_by, or convert a time.
 {%- endmacro %}
 
 {% macro null_key_error(name) -%}

@@ -5,7 +5,7 @@
     {%- set age_us = resequencer.microseconds_of_duration(older_than) -%}
     {%- do resequencer.check_argument(age_us is not none, 'older_than', older_than, "a duration such as '90d'") -%}
     {%- set input = input or resequencer.input_of_model(node) -%}
-    {%- do resequencer.check_argument(input, 'input', none, "a table or a view with the model's loads, because its input is a CTE or a subquery") -%}
+    {%- do resequencer.check_argument(input, 'input', none, "a table or a view with the model's loads, as it reads a query") -%}
 
     {%- set rule = resequencer.ordering_rule(named.table, loaded_at=node.config.meta.resequencer_input.loaded_at, **named.arguments) -%}
     {%- set names = resequencer.verdict_names(rule.prefix, rule.is_sorted) -%}

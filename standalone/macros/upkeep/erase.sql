@@ -24,7 +24,7 @@
         {%- do resequencer.purge_deleted_rows(table, formats[table]) -%}
         {%- do print(table ~ ': ' ~ resequencer.counted(counts[table], 'row is', 'rows are') ~ ' erased.') -%}
     {%- endfor -%}
-    {%- do print('No table has a row with that value. Check its spelling, unless you have erased it before.') if not counts.values() | sum -%}
+    {%- do print('No table has a row with that value. Check it, unless you have erased it before.') if not counts.values() | sum -%}
 {%- endmacro %}
 
 {% macro _erased_by(node, arguments) -%}

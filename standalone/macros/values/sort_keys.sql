@@ -4,7 +4,7 @@
 -#}
 
 {% macro sort_value(parts, first_whole=none) -%}
-    {#- SQL that orders rows: a bigint, or a struct if the key is_wide_key. `first_whole` is SQL for a known sort_number of the first part. -#}
+    {#- SQL that orders rows: a bigint, or a struct if the key is_wide_key. `first_whole` is the first part's sort_number, if known. -#}
     {%- if not resequencer.is_wide_key(parts) -%}{%- do return(first_whole or resequencer.sort_number(parts[0])) -%}{%- endif -%}
     {%- set fields = [] -%}
     {%- for part in parts -%}
@@ -20,7 +20,7 @@
 {%- endmacro %}
 
 {% macro sort_number(part) -%}
-    {#- The whole value of a part, which is 0 for text. The highest bigint is invalid, because a window looks for the keys above each key. -#}
+    {#- The whole value of a part, which is 0 for text. The highest bigint is invalid, because a window looks above each key. -#}
     {%- set sql, type = part.sql, part.type -%}
     {%- if part.is_text -%}{%- do return('if(' ~ resequencer.is_empty(sql, type) ~ ', null, 0L)') -%}{%- endif -%}
     {%- set whole, time = resequencer.exact_bigint(sql, type), resequencer.microseconds_of_time(sql, type) -%}
