@@ -52,7 +52,7 @@ _SHAPES = {
         lambda size: [size, size],
         sequences=1,
         number="id + pmod(hash(id), 100)",
-        order="sort_key='sequence_number', message_id='id'",
+        order="sort_key='sequence_number', message_id='id', unique_ids=false",
     ),
     "final-runs": _Shape("{:,} runs of 1,000 rows", 200, lambda size: [1000] * size),
 }

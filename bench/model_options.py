@@ -36,10 +36,22 @@ def first_build(lake: Lake, name: str, count: int, order: str = _BY_NUMBER) -> C
 
 
 def sort_key(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:
-    """sort-key: the numbers as a sort key with a message id, and as numbers."""
+    """sort-key, sort-pair: the numbers as a sort key with a message id, as numbers, and as a key of two parts."""
     by_key = first_build(lake, "by_key", count, "sort_key='sequence_number', message_id='message_id'")
     pairs = in_pairs(by_key, first_build(lake, "by_number", count), rounds)
     yield Measure("sort-key", f"a first {count:,} rows with sort_key and message_id", "with number", pairs)
+    by_pair = first_build(
+        lake,
+        "by_pair",
+        count,
+        "sort_key=['sequence_number div 10', 'sequence_number % 10'], message_id='message_id'",
+    )
+    yield Measure(
+        "sort-pair",
+        f"a first {count:,} rows with a key of two parts",
+        "of one",
+        in_pairs(by_pair, by_key, rounds),
+    )
 
 
 def trade_off(lake: Lake, count: int, rounds: int) -> Iterator[Measure]:

@@ -23,6 +23,7 @@ from tests.support.spark_home import free_port
 pytestmark = pytest.mark.integration
 
 PAGE = read("docs/ledger/getting-started.md")
+UMASK = 0o027
 STORED = "--select resequencer__arrivals resequencer__ledger"
 
 
@@ -50,6 +51,7 @@ class User:
             env=self.environment,
             text=True,
             stdout=subprocess.PIPE,
+            umask=UMASK,
             **options,
         )
 
@@ -106,6 +108,12 @@ def test_a_run_prints_its_stages_and_the_summary(user):
 def test_the_manual_shows_what_the_commands_print(user, example):
     command, printed = example.removeprefix("$ ").split("\n", 1)
     assert user(command) == printed
+
+
+def test_the_lake_and_the_server_follow_the_umask(user):
+    files = [*(user.folder / ".resequencer").rglob("*"), *(user.folder / "logs").rglob("*")]
+    assert {".parquet", ".json", ".log"} <= {file.suffix for file in files}
+    assert [file for file in files if not file.is_symlink() and file.stat().st_mode & UMASK] == []
 
 
 def test_exports_are_whole_and_in_order(user):

@@ -233,7 +233,8 @@ def test_holes_and_deleted_topics_stop_no_run_but_lost_records_do(
     broker.delete(compact)
     broker.create(compact, 1)
     assigned = broker.landing(assign=json.dumps({compact: [0]}))
-    assert "greater than the resolved end offset" in refusal(project, landing=assigned)
+    said = "created again" if way == "admin" else "greater than the resolved end offset"
+    assert said in refusal(project, landing=assigned)
 
 
 @pytest.mark.long(part="sources")

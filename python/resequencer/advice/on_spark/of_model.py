@@ -239,7 +239,7 @@ def _free_ms(verdicts: DataFrame, prefix: str) -> int:
     """The longest bake time that costs nothing. A run is missing if later ones have rewritten its rows."""
     facts = verdicts.groupBy(prefix + "_run").agg(sf.first(prefix + "_last_run")).collect()
     clocks = sorted((run, json.loads(text)["clock_us"]) for run, text in facts)
-    intervals = [
+    intervals: list[float] = [
         (now_us - before_us) / (run - earlier)
         for (earlier, before_us), (run, now_us) in pairwise(clocks)
         if now_us > before_us > 0
