@@ -52,21 +52,27 @@
     {%- set arrivals = find('resequencer__arrivals') -%}
     {%- if arrivals is none -%}{%- do return(none) -%}{%- endif -%}
     {%- if 'is_timed_by_file' not in types_of_columns(arrivals) -%}{%- do return(false) -%}{%- endif -%}
-    {#- An empty file is untimed, too. The manifest's rows outlast the retention of records. -#}
+    {#- Most records decide, so a stray file changes nothing. The manifest's rows outlast the retention of records. -#}
     {%- set query -%}
-        select min(is_timed_by_file is true) from {{ arrivals }} where kind = 'file' and file_size is distinct from 0
+        select coalesce(avg(int(is_timed_by_file is true)) filter (where kind = 'record') > 0.5, nullif(max(is_timed_by_file), false))
+        from {{ arrivals }}
     {%- endset -%}
     {%- set found = run_query(query).rows[0][0] -%}
     {%- do return(none if found is none else true if found else false) -%}
 {%- endmacro %}
 
-{% macro _refuse_silent_timers() -%}
+{% macro _settings_for_silence() -%}
     {#- These settings act when no message comes, and a clock that follows the data then stands still. -#}
     {%- set checked, used = settings(), [] -%}
     {%- for name in ['deliveries', 'actions', 'resend'] if checked[name] is not none -%}{%- do used.append('resequencer__' ~ name) -%}{%- endfor -%}
     {%- for field, name in {'session_us': 'session_timeout', 'expire_us': 'expire_after', 'partial_us': 'partial_after'}.items() -%}
         {%- do used.append(name) if has_mode(field) -%}
     {%- endfor -%}
+    {%- do return(used) -%}
+{%- endmacro %}
+
+{% macro _refuse_silent_timers() -%}
+    {%- set used = _settings_for_silence() -%}
     {%- if used -%}
         {%- do setting_error(
             'resequencer__as_of',
@@ -102,13 +108,16 @@
 {%- endmacro %}
 
 {% macro note_on_quiet_clock(ledger, batch_number) -%}
-    {#- A sentence on the messages whose wait would be over by the current time, or none. -#}
+    {#- A sentence on the messages or the settings that wait only for the clock, or none. -#}
     {%- if clock_choice() != 'newest' -%}{%- do return(none) -%}{%- endif -%}
     {%- set query -%}
         select count(*) from {{ ledger }}
         where disposition = 'pending' and batch_group = {{ batch_number }} and coalesce(due_at, waits_until) <= current_timestamp()
     {%- endset -%}
     {%- set count = run_query(query).rows[0][0] | int -%}
+    {%- for name in _settings_for_silence() if not count and settings().max_lag_us is none -%}
+        {%- do return('The clock is the newest arrival, so ' ~ name ~ ' does not act while the input is quiet. resequencer__max_lag ends that.') -%}
+    {%- endfor -%}
     {%- do return(none if not count else
         counted(count, 'held message waits', 'held messages wait') ~ ' only for a newer arrival, which moves the clock. ' ~ (
             'If the input is quiet, resequencer__max_lag ends the wait.' if settings().max_lag_us is not none

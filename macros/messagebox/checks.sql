@@ -126,22 +126,29 @@
         select cast(if(min(batch.number) > 1, min(batch.arrivals_from) + 1, null) as string)
         from {{ messagebox_relation() }} where disposition = 'batch'
     {%- endset -%}
-    {%- set batch = {'highest': last.arrivals_to, 'lowest': fromjson(run_query(first).rows[0][0] or 'null')} -%}
-    {%- set query -%}
-        select cast(sum(row_count) as string)
-        from (
-            select count(*) as row_count from ({{ present_and_read_rows(batch, routed_positions()) }})
-            group by intake having min(counted) > 0
-        )
+    {%- set limits = [fromjson(run_query(first).rows[0][0] or 'null'), position_below(last.arrivals_to, lookback_distance())] -%}
+    {%- set batch = {'highest': last.arrivals_to, 'lowest': (limits | reject('none') | list or [none]) | max} -%}
+    {%- set with_surplus -%}
+        select intake from ({{ present_and_read_rows(batch, routed_positions()) }}) group by intake having sum(counted) > 0
     {%- endset -%}
-    {%- set count = run_query(query).rows[0][0] | int + [rows_at_cursor(last.arrivals_to) - last.get('newest_count', 2 ** 63), 0] | max -%}
-    {%- if count -%}
+    {#- Equal rows have one place, so a surplus alone proves nothing. -#}
+    {%- set records = readable_relation('stg_resequencer__records') -%}
+    {%- set unrouted -%}
+        select count(*) from {{ records }}
+        left anti join ({{ routed_positions() }}) using (intake, place)
+        where intake in ({{ with_surplus }})
+    {%- endset -%}
+    {%- set count = [
+        run_query(unrouted).rows[0][0] | int if records and run_query(with_surplus ~ ' limit 1').rows else 0,
+        rows_at_cursor(last.arrivals_to) - last.get('newest_count', 2 ** 63),
+    ] | max -%}
+    {%- if count > 0 -%}
         {%- do setting_error(
             'resequencer__arrivals_cursor',
             'is ' ~ settings().arrivals_cursor ~ ', and ' ~ count ~ ' rows of ' ~ settings().arrivals_relation
             ~ ' have arrived with a value that the previous run had already reached',
             'use a column that is greater in every later row, as resequencer__subscriptions requires.'
-            ' Run with --full-refresh to route these rows'
+            ' Run with --full-refresh to route these rows, or set resequencer__arrivals_lookback: 0 to skip older loads'
         ) -%}
     {%- endif -%}
 {%- endmacro %}

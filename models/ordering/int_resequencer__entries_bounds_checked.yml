@@ -39,7 +39,7 @@ unit_tests:
         rows: |
           select
               name <> 'sessions' as heeds_last_flag, name <> 'sessions' as heeds_total, false as is_doubtful,
-              1L as sequence_hash, name as sequence_id, 1L as epoch,
+              1L as sequence_hash, 'with_start' as order_group, name as sequence_id, 1L as epoch, cast(position as bigint) as sequence_number,
               name <> 'beside' as is_orderable, kind, cast(position as bigint) as position, if(name = 'sessions', null, 1L) as start_position,
               named_struct('us', cast(at as bigint), 'ingest', 1L, 'arrived_us', cast(at as bigint), 'intake', 1L, 'place', cast(at as bigint)) as arrival_moment,
               case when kind = 'message' then cast(at + 10 as bigint) end as deadline_us,

@@ -187,7 +187,7 @@ def contradictory_arrivals(arrivals: Sequence[Arrival]) -> list[Arrival]:
     # Number 31 of this sequence was lost, so the first 33 is still held when another message claims to be it.
     other_body = plain_record("warehouse-3002", 33) | {"message_id": "warehouse-3002-0033-corrected"}
     return [
-        arrival(last_ms["payments-2001"] + 5_000, "before_start", plain_record("payments-2001", 0)),
+        arrival(last_ms["payments-2001"] + 5_000, "before_start", plain_record("payments-2001", -1)),
         arrival(last_ms["payments-2003"] + 60_000, "after_last", after_last),
         arrival(last_ms["webshop-1003"] + 60_000, "last_conflict", second_last),
         arrival(last_ms["warehouse-3002"] + 60_000, "conflicting_duplicate", other_body),

@@ -45,7 +45,9 @@ def test_a_third_compression_is_named():
     assert "compressed more than twice" in fault
 
 
-def test_an_oversized_member_of_a_zip_archive_fails_alone():
-    *sound, fault = faults(zipped({"a": A, "large": A * 1000, "b": B}), "json", max_unpacked_size=1000)
+@pytest.mark.parametrize("pack", [bytes, gzip.compress])
+def test_an_oversized_member_of_a_zip_archive_fails_alone(pack):
+    members = {name: pack(text.encode()) for name, text in {"a": A, "large": A * 1000, "b": B}.items()}
+    *sound, fault = faults(zipped(members), "json", max_unpacked_size=1000)
     assert sound == [None, None]
     assert "more than 1,000 bytes" in fault

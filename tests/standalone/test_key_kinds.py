@@ -135,6 +135,30 @@ def test_incremental_overrides_of_numbers_agree_with_the_oracle(user, bake_time)
         assert_equal(user.rows(f"select {VERDICTS} from {{s}}.ordered"), wanted[run]["resequence"], run)
 
 
+def test_only_ids_and_padded_words_are_text(user):
+    texts = [
+        "01KJQ0000B0000000000000001",
+        "0190c1a2-7b3e-7000-8000-123456789012",
+        "mysql-bin.000003",
+        "apple",
+    ]
+    others = [
+        "31JAN2026",
+        "2026-W9",
+        "INV-2026-9",
+        "item-0",
+        "EUR 9.50",
+        "1,5",
+        "0x1f",
+        "20260131T120000123456Z",
+        "007",
+    ]
+    (is_text,) = user.compiled("{{ resequencer.is_plain_text('col') }}")
+    assert user.rows(f"select col from explode(array{(*texts, *others)}) where {is_text}") == [
+        (one,) for one in texts
+    ]
+
+
 def test_a_call_with_two_meanings_stops(user):
     rows = [("a", "u1", 1, "31/01/2026", "item-9"), ("a", "u1", 2, "01/02/2026", "item-10")]
     table = user.append("events", "id string, uuid string, second int, day string, item string", rows)

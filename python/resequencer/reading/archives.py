@@ -15,6 +15,7 @@ from urllib.parse import quote
 from resequencer.reading.compression import compression_in, too_large
 from resequencer.reading.content import (
     CHUNK_SIZE,
+    LARGEST_RATIO,
     BrokenFileError,
     File,
     StorageError,
@@ -85,6 +86,7 @@ class _Budget:
 
     def __init__(self, limit: int) -> None:
         self.limit = self.left = limit
+        self.has_overflowed = False
 
     def spend(self, size: int) -> None:
         if size > self.left:
@@ -107,13 +109,15 @@ def _member_text(
         # These are read twice, first for their checksums, so their packed bytes are held in memory.
         if size > _LARGEST_PACKED_MEMBER:
             raise BrokenFileError("it is compressed, and larger than 128 MiB. Fix: land it on its own")
-        inner = File(f"file:/member{quote(ending, errors='replace')}", size, b"".join(chunks), budget.limit)
+        # Measuring a member up to the limit takes long. So later members get only the usual ratio.
+        limit = min(budget.limit, LARGEST_RATIO * size) if budget.has_overflowed else budget.limit
+        inner = File(f"file:/member{quote(ending, errors='replace')}", size, b"".join(chunks), limit)
         if _is_workbook(inner):
             yield from _sheet(inner, settings, on_unread)
             return
         for layer in inner.layers:
-            # Measuring a member beyond the limit takes long, so only one is measured.
-            budget.spend(budget.left if layer.fault == too_large(budget.limit) else layer.intact_size)
+            budget.has_overflowed |= layer.fault == too_large(limit) or layer.intact_size > budget.left
+            budget.spend(layer.intact_size)
         chunks = unpacked(inner, twice=True)
         head = next(chunks, b"")
         chunks = chain([head], chunks)

@@ -19,7 +19,7 @@ from resequencer.reading.compression import Layer, compression_in, measure
 from resequencer.reading.model import PROTOCOLS, Settings
 
 CHUNK_SIZE = 1 << 16
-_LEAST_LIMIT, _LARGEST_RATIO = 1_000_000_000, 200
+_LEAST_LIMIT, LARGEST_RATIO = 1_000_000_000, 200
 UNDECODED = re.compile("[\ud800-\udfff]")
 """Stands in a text for a byte that its encoding does not have."""
 
@@ -67,7 +67,7 @@ class File:
     @property
     def limit(self) -> int:
         """The most bytes that the file may unpack to."""
-        return self.max_unpacked_size or max(_LEAST_LIMIT, _LARGEST_RATIO * self.size)
+        return self.max_unpacked_size or max(_LEAST_LIMIT, LARGEST_RATIO * self.size)
 
     @property
     def path(self) -> Path:

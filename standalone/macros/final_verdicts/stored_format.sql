@@ -46,7 +46,7 @@
 {% macro run_fact_keys() -%}
     {#-
         The keys of `_last_run`. previous_verdict_run and loads_to_read describe the values, and also:
-          id           tells this run from one with the same number before a rebuild or a restore
+          id           the run's start in milliseconds. It tells the run from one with the same number before a rebuild or a restore
           text_parts   see with_key_kind
           override_us  the row's own bake time, if the call `has_overrides`
     -#}
@@ -92,7 +92,7 @@
     ).items() if value is not none -%}
         {%- do known.update({keys[name]: value}) -%}
     {%- endfor -%}
-    {%- set short = '"' ~ keys.id ~ '":' ~ resequencer.definition_hash(invocation_id) ~ ',' -%}
+    {%- set short = '"' ~ keys.id ~ '":' ~ (run_started_at.timestamp() * 1000) | int ~ ',' -%}
     {%- set short = short ~ '"' ~ keys.text_parts ~ '":[' ~ rule.text_parts | join(',') ~ '],' if rule.text_parts else short -%}
             case
                 when verdict = 'released' and accepted_count > 1 then '{' -- Writing all facts in every row would be slow.

@@ -112,7 +112,7 @@
     {%- for part in stored_parts -%}
         {%- if modules.re.match('string|varchar|char|binary', part.type or 'string') -%}
             {%- set places = 'get_json_object(' ~ last_run ~ ", '$." ~ resequencer.run_fact_keys().text_parts ~ "')" -%}
-            {%- set is_text = '(typeof(' ~ part.sql ~ ") = 'binary' or " ~ places ~ " rlike '[^0-9]" ~ loop.index ~ "[^0-9]')" -%}
+            {%- set is_text = places ~ " rlike '[^0-9]" ~ loop.index ~ "[^0-9]'" -%}
             {%- do parts.append(dict(part, sql='if(' ~ is_text ~ ', null, ' ~ part.sql ~ ')')) -%}
             {%- do parts.append(dict(part, sql='if(' ~ is_text ~ ', ' ~ part.sql ~ ', null)', is_text=true)) -%}
         {%- else -%}

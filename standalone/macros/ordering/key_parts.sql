@@ -13,13 +13,13 @@
         {%- do parts.append({
             'sql': sql if key == rule.number else key if loop.length == 1 else key ~ '.part_' ~ loop.index,
             'type': rule.types.get(sql),
-            'is_text': loop.index in (rule.text_parts or []) or resequencer.is_binary_part(sql, rule.types.get(sql)),
+            'is_text': loop.index in (rule.text_parts or []) or resequencer._is_binary(sql, rule.types.get(sql)),
         }) -%}
     {%- endfor -%}
     {%- do return(parts) -%}
 {%- endmacro %}
 
-{% macro is_binary_part(sql, type) -%}
+{% macro _is_binary(sql, type) -%}
     {%- set is_cast = modules.re.fullmatch('(?is)(binary\\s*[(].*|cast\\s*[(].* as binary\\s*)[)]', sql | trim) is not none -%}
     {%- do return(type == 'binary' or is_cast) -%}
 {%- endmacro %}
@@ -38,9 +38,12 @@
     {%- endif -%}
     {%- set rule = dict(rule, text_parts=resequencer._sampled_text_parts(rule, tables)) if rule.text_parts is none else rule -%}
     {%- set parts = resequencer.parts_of_key(rule, 'given_number') -%}
+    {%- set places = [] -%}
+    {%- for part in parts -%}{%- do places.append(loop.index) if part.is_text -%}{%- endfor -%}
     {%- set is_time = 'false' if parts[0].is_text else resequencer.is_time_key(parts[0].sql, parts[0].type) -%}
     {%- do return(dict(
         rule,
+        text_parts=places,
         is_wide=resequencer.is_wide_key(parts),
         whole='number.whole_1' if resequencer.is_wide_key(parts) else 'number',
         is_time=is_time if is_time in ['true', 'false'] else 'is_time_key',

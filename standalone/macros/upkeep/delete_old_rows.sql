@@ -30,10 +30,11 @@
             unix_micros({{ names.settled_at }}) as settled_us,
             {{ load }} as load,
             {%- if rule.is_sorted %}
-            -- The rows of the highest released key recognize their copies, and have the last position.
-            {{ names.number }} < max(if({{ position }} is null, null, {{ names.number }})) over whole
+            -- The rows of the highest released key recognize their copies, and have the last position. The status counts lost rows.
+            {{ names.verdict }} <> 'failure' and not {{ names.reason }} <=> 'late' and (
+                {{ names.number }} < max(if({{ position }} is null, null, {{ names.number }})) over whole
                 or {{ names.number }} = 0 and {{ names.sort_key }} <> max_by({{ names.sort_key }}, {{ position }}) over whole -- Text has 0.
-                or {{ names.verdict }} = 'failure' as is_needless
+            ) as is_needless
             {%- else %}
             -- Gaps and completeness need the ends of each gapless run, the late rows, and the rows with a last number or a total.
             count({{ position }}) over whole > 0 and {{ names.last_number }} is null and {{ names.total }} is null and (

@@ -8,7 +8,8 @@
     {%- set table, names = named.table, resequencer.verdict_names(named.arguments.prefix) -%}
     {%- set rows = resequencer.rows_with_values(resequencer.list_argument('sequence', named.arguments.sequence), 'sequence', sequence) -%}
     {%- do resequencer.check_sql_argument('reject', reject) -%}
-    {%- do resequencer._check_consumers_are_named(node) if also is none -%}
+    {%- set consumers = resequencer.list_argument('also', also, 'a table or a list of tables') -%}
+    {%- do resequencer._check_consumers_are_named(node, consumers) if also != [] -%}
 
     {%- set is_rejected = '(' ~ (reject or 'false') ~ '\n) is true' -%}
     {%- set rows_to_change = rows ~ ' and ' ~ names.verdict ~ " <> 'failure'" -%}
@@ -24,7 +25,6 @@
     {%- do resequencer.check_argument(not reject or found.rejected_count, 'reject', reject, 'true for a valid row of that sequence') -%}
     {%- do resequencer.check_argument(not found.lacks_rows, 'sequence', sequence, 'a sequence whose old rows have not been deleted') -%}
 
-    {%- set consumers = resequencer.list_argument('also', also, 'a table or a list of tables') -%}
     {%- for consumer in consumers -%}
         {%- do resequencer.check_argument(
             names.settled_run in resequencer.types_of_columns(consumer) and names.last_run not in resequencer.types_of_columns(consumer),
@@ -51,15 +51,23 @@
     )) -%}
 {%- endmacro %}
 
-{% macro _check_consumers_are_named(node) -%}
-    {%- set consumers = [] -%}
-    {%- for other in graph.nodes.values() if other.config.get('materialized') == 'incremental' -%}
-        {%- do consumers.append(other.relation_name) if node.unique_id in other.depends_on.get('nodes', []) -%}
-    {%- endfor -%}
-    {%- if consumers -%}
+{% macro _check_consumers_are_named(node, named) -%}
+    {%- set consumers = resequencer._consumers_of(node.unique_id) | unique | list -%}
+    {%- set given = named | map('lower') | map('replace', '`', '') | list -%}
+    {%- if consumers | map('lower') | map('replace', '`', '') | reject('in', given) | list -%}
         {%- do exceptions.raise_compiler_error(
             'The next run releases this sequence again, so its consumers would have its rows twice. Fix: give the argument also: ['
-            ~ consumers | join(', ') ~ '] to delete the sequence from them, or also: [] if they replace their rows.'
+            ~ consumers | join(', ') ~ '] to delete the sequence from them, or also: [] if you then run them with --full-refresh.'
         ) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro _consumers_of(unique_id) -%}
+    {#- The tables of the nearest incremental models downstream. -#}
+    {%- set consumers = [] -%}
+    {%- for node in graph.nodes.values() if node.resource_type == 'model' and unique_id in node.depends_on.get('nodes', []) -%}
+        {%- set is_incremental = node.config.materialized == 'incremental' -%}
+        {%- do consumers.extend([node.relation_name] if is_incremental else resequencer._consumers_of(node.unique_id)) -%}
+    {%- endfor -%}
+    {%- do return(consumers) -%}
 {%- endmacro %}

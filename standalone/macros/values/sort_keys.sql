@@ -73,13 +73,12 @@
 {%- endmacro %}
 
 {% macro is_plain_text(text) -%}
-    {#- SQL for whether text cannot be a number or a time, in any notation. item-9 may be a number, because item-10 sorts before it. -#}
-    {%- set doubtful = [
-        '\\P{L}*$', '[+-]?[0-9.,]+e[+-]?[0-9]+$', '0x[0-9a-f]+$', '[0-9a-f]+/[0-9a-f]+$', '[0-9][0-9.,]* *\\p{L}{1,5}$',
-        '[^0-9]+[1-9][0-9]*$', '.*[0-9]:[0-9]{2}', '[0-9]{1,4}[./-][0-9]{1,2}[./-][0-9]{1,4}(?![0-9a-su-z])', '[0-9]{8}t[0-9]{2}',
-        '(.*\\P{L})?(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\\p{L}*[ .,/-]+[0-9]',
-    ] -%}
-    {{ text }} not rlike {{ resequencer.sql_pattern('(?i)^\\s*(' ~ doubtful | join('|') ~ ')') }}
+    {#-
+        SQL for whether text is surely no number and no time. It has a letter, and it is a long id such as a ULID,
+        or each number in it has leading zeros. So item-9 is not plain, because item-10 would come before it.
+    -#}
+    {%- set id, unpadded = '(?![0-9]{8}t)[0-9a-z]{20,}$|[0-9a-f]{8}-[0-9a-f-]{27}$', '(?<![0-9])([1-9]|0(?![0-9]))' -%}
+    {{ text }} rlike {{ resequencer.sql_pattern('(?is)^(?=.*\\p{L})(' ~ id ~ '|(?!.*' ~ unpadded ~ '))') }}
 {%- endmacro %}
 
 {% macro timer_start(arrived_us, number, is_time, is_planned) -%}

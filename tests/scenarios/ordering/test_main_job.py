@@ -229,6 +229,7 @@ def test_malformed_records_fail_and_the_good_around_them_pass(history: History) 
     assert all(row["raw_record"] and row["detail"].count("/mixed.json") == 1 for row in failures)
     (ambiguous,) = (row["detail"] for row in failures if row["message_id"] == "no-such-time")
     assert "01/02/2026 10:00. Fix: name the order of day and month" in ambiguous
+    assert "d.M.yyyy H:mm" in ambiguous
     assert len(failures) == len(MALFORMED) - 2
     assert [number for number, _ in history.released("10:30", "mixed")] == [1, 2, 3, 4, 5]
     assert history.rows("10:30", "pending", "mixed", "sequence_number") == []

@@ -370,7 +370,12 @@ def test_a_table_that_is_there(box: Project) -> None:
     box.query("insert into {s}.events select 6L, 'c', 'c', '1', '" + AT + "', 'b', null")
     failed = box.invoke("run", "--select", *MODELS)
     assert "1 rows of" in failure_text(failed)
-    assert "value that was already the newest" in failure_text(failed)
+    assert "value that the previous run had already reached" in failure_text(failed)
+    box.query("delete from {s}.events where position = 6 and message_id = 'c'")
+    box.query(
+        "insert into {s}.events select min(position), 'c', 'c', '1', '" + AT + "', 'b', null from {s}.events"
+    )
+    assert "1 rows of" in failure_text(box.invoke("run", "--select", *MODELS))
     box.run("--select", *MODELS, "--full-refresh", message_identity="message_id")
     assert published(box).keys() == {"a", "b", "c", "z"}
     assert published(box)["a"]["message_uid"] == str(uuid.uuid5(uuid.uuid5(ROOT, "message"), "a"))

@@ -10,6 +10,7 @@ from tests.support.project import copy_of_project
 from tests.support.user_project import PACKAGE, UserProject, final_config
 
 GUIDE = read("docs/model/resequence.md").split("## Move to the ledger")[1]
+SETTLED = "select * from {s}.ordered_events where verdict <> 'pending'"
 SEQUENCE = "shop || '/' || order_id"
 # Each query of a macro's model, and the query of the ledger's view that replaces it.
 REPLACEMENTS = {
@@ -29,14 +30,16 @@ def test_the_ledger_gives_the_macros_results_after_the_move(project, tmp_path):
     (tmp_path / "shop").mkdir()
     user = UserProject(SparkSession.active(), tmp_path / "shop")
     shutil.copytree(PACKAGE / "example/seeds", user.root / "seeds")
-    ordered = read("standalone/example/models/ordered_events.sql")
+    ordered = read("standalone/example/models/ordered_events.sql").replace(
+        "bake_time", "as_of='newest', bake_time"
+    )
     user.models(
         ordered_events=final_config() + ordered.replace("bake_time", "loaded_at='received_at', bake_time"),
         order_gaps=ordered.replace(".resequence(", ".missing_numbers("),
         order_status=ordered.replace(".resequence(", ".sequence_status("),
     )
     user.dbt("build", "--select", "order_events+")
-    before = Counter(user.rows("select * from {s}.ordered_events"))
+    before = Counter(user.rows(SETTLED))
 
     user.install(copy_of_project(user.root / "package"))
     user.models(stg_order_events=blocks(GUIDE, "sql")[0])
@@ -46,6 +49,6 @@ def test_the_ledger_gives_the_macros_results_after_the_move(project, tmp_path):
         yaml.safe_dump(settings | more | {"flags": settings["flags"] | more["flags"]}, file)
     user.dbt("run")
 
-    assert Counter(user.rows("select * from {s}.ordered_events")) == before
+    assert Counter(user.rows(SETTLED)) == before
     for of_macro, of_ledger in REPLACEMENTS.items():
         assert sorted(user.rows(of_ledger)) == sorted(user.rows(of_macro)) != []

@@ -25,10 +25,14 @@ ONE_LATE = [
 
 
 @pytest.fixture
-def team(project, tmp_path):
+def team(project, tmp_path, request):
     project.start_spark()
     (tmp_path / "shop").mkdir()
-    return Team(SparkSession.active(), tmp_path / "shop")
+    team = Team(SparkSession.active(), tmp_path / "shop")
+    if request.node.get_closest_marker("long"):
+        team.project["vars"]["resequencer__as_of"] = "now"
+        team.save()
+    return team
 
 
 def keep_tables_in(team, root):
@@ -44,6 +48,8 @@ def random_loads():
             load = draw.choices(range(3), [8, 1, 1])[0]
             arrived_at = now - timedelta(seconds=draw.uniform(0, 3600))
             loads[load].append((load + 1, f"o{order}", version, arrived_at, "new"))
+    # The second run's clock must move. Otherwise the third load's verdicts would have the same time as the second's.
+    loads[1].append((2, "newest", 1, now, "new"))
     return loads
 
 

@@ -33,7 +33,10 @@ _FREE_SHARE = 0.01
 """A bake time of this share of the time between two runs delays that share of the rows by one run."""
 
 _SHORTEST_INTERVAL_US = 60_000_000
-"""The assumed time between two runs if the model has had only one."""
+"""The assumed time between two runs if the model has had only one, or if they follow sooner."""
+
+_UNKNOWN_INTERVAL_US = 3_600_000_000
+"""The longest assumed time between two runs that have not stored their start."""
 
 # The selects of the ledger's public models. Each text is a list of SQL expressions.
 _ADVICE = """
@@ -238,12 +241,15 @@ def _in_key_order(number: Column, parts: list[StructField], sequence: str | list
 def _free_ms(verdicts: DataFrame, prefix: str) -> int:
     """The longest bake time that costs nothing. A run is missing if later ones have rewritten its rows."""
     facts = verdicts.groupBy(prefix + "_run").agg(sf.first(prefix + "_last_run")).collect()
-    clocks = sorted((run, json.loads(text)["clock_us"]) for run, text in facts)
-    intervals: list[float] = [
-        (now_us - before_us) / (run - earlier)
-        for (earlier, before_us), (run, now_us) in pairwise(clocks)
-        if now_us > before_us > 0
-    ]
+    runs = sorted((run, json.loads(text)) for run, text in facts)
+    intervals: list[float] = []
+    for (earlier, before), (run, now) in pairwise(runs):
+        # A backfill moves the clock much faster than the real time. The id of a run is its start.
+        real_us = (
+            1000 * (now["id"] - before["id"]) if "id" in before and "id" in now else _UNKNOWN_INTERVAL_US
+        )
+        moved_us = min(now["clock_us"] - before["clock_us"], max(real_us, _SHORTEST_INTERVAL_US))
+        intervals += [moved_us / (run - earlier)] * (moved_us > 0)
     return round(_FREE_SHARE * median_low(intervals or [_SHORTEST_INTERVAL_US]) / 1000)
 
 
