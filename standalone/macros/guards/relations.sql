@@ -5,10 +5,10 @@
 
 {% macro has_pre_hook() -%}
     {#- dbt runs a pre-hook after it has compiled the model. So the input may then have rows that no macro has seen. -#}
-    {%- do return(resequencer.pre_hooks() | length > 0) -%}
+    {%- do return(resequencer.hooks_before_model() | length > 0) -%}
 {%- endmacro %}
 
-{% macro pre_hooks() -%}
+{% macro hooks_before_model() -%}
     {#- The SQL of each pre-hook, and the header. dbt 2 names them pre_hook. -#}
     {%- set given, hooks = model.config.get('pre-hook') or model.config.get('pre_hook') or [], [] -%}
     {%- for hook in ([given] if given is string or given is mapping else given) -%}
@@ -20,7 +20,7 @@
 {% macro creating_hooks() -%}
     {#- The text of the pre-hooks that create something, in lower case. -#}
     {%- set creating = [] -%}
-    {%- for hook in resequencer.pre_hooks() -%}
+    {%- for hook in resequencer.hooks_before_model() -%}
         {%- do creating.append(hook | lower) if modules.re.search('(?i)\\b(create|declare)\\b', hook) -%}
     {%- endfor -%}
     {%- do return(creating | join(' ')) -%}

@@ -166,7 +166,7 @@
 {% macro _merge_evolves_schema() -%}
     {#- Whether Delta's schema evolution may be on. A hook sets it only after this check. If it is off, the merge itself stops. -#}
     {%- set setting = 'delta.schema.automerge.enabled' -%}
-    {%- if setting in resequencer.pre_hooks() | join(' ') | lower -%}{%- do return(true) -%}{%- endif -%}
+    {%- if setting in resequencer.hooks_before_model() | join(' ') | lower -%}{%- do return(true) -%}{%- endif -%}
     {%- if target.type == 'databricks' and config.get('merge_with_schema_evolution') | lower == 'true' -%}
         {%- do return(true) -%}
     {%- endif -%}
