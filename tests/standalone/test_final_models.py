@@ -66,7 +66,7 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     user.models(
         order_events=f"select order_id, version, if(version = 1, 'edited', upper(status)) as status, timestamp_seconds(load_id) as received_at from {table}"
     )
-    assert [one.status for one in user.dbt("build")].count("pass") == 5
+    assert [one.status for one in user.dbt("build")].count("pass") == 6
     assert user.log + user.row_warnings == []
     header, *wanted = first_table(PAGE)
     shown = ", ".join(f"nvl(string({name}), '')" for name in header)

@@ -38,7 +38,7 @@ def test_getting_started_gives_the_results_that_it_shows(user):
 
     save_files(user, TESTS)
     built, status = follow(user, blocks(TESTS, "sh")[0])
-    assert [one.status for one in built].count("pass") == 3
+    assert [[one.status for one in built].count(status) for status in ("pass", "warn")] == [3, 1]
     assert shown(status) == first_table(TESTS)
 
     trade_off, preview = blocks(BAKE_TIME, "sh")

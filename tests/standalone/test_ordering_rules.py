@@ -136,7 +136,7 @@ def test_gaps_need_no_time(user):
     assert [user.rows(one) for one in user.compiled(model, model.replace(", start='auto'", ""), status)] == [
         [(7, 8, "open")],
         [(1, 4, "open"), (7, 8, "open")],
-        [(7, 2, 1, 1, 0, 2, None, False, None, 6, *[None] * 7)],
+        [(7, 2, 1, 1, 0, 2, None, False, None, 6, *[None] * 7, 0, False)],
     ]
 
 

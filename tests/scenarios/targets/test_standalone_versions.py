@@ -103,9 +103,8 @@ def test_dbt_v2_compiles_the_same_sql(tmp_path):
             (root / f"{name}.yml").write_text(yaml.safe_dump(settings))
         for command in (["deps"], ["parse"], ["compile", "--no-introspect", *flags]):
             run(commands / "dbt", *command, cwd=root)
-        return {
-            file.name: file.read_text().split() for file in root.glob("target/compiled/shop/models/*.sql")
-        }
+        files = root.glob("target/compiled/shop/models/*.sql")
+        return {file.name: re.sub('"id":[0-9]+', "", file.read_text()).split() for file in files}
 
     wanted = compiled(with_adapter("databricks"), tmp_path / "v1", "--no-populate-cache")
     assert len(wanted) == 9
