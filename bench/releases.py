@@ -28,12 +28,13 @@ ROWS = {
     "wait-filters": "a first `dbt run` process with the Service Bus decoder and eight filters",
     "wait-files": "a `dbt run` process over many Parquet rows",
     "wait-small": "a warm run over 1,000 new messages",
+    "wait-continued": "the same after many rows of a table",
     "wait-large": "a warm run over many rows of a table",
     "wait-routed": "routing them to 10 subscriptions, without the views",
     "wait-acknowledged": "a warm run over them, acknowledged",
 }
 FEW = 10
-_WARM_UPS = {"wait-small": 3, "wait-large": 1}
+_WARM_UPS = {"wait-small": 3, "wait-continued": 2, "wait-large": 1}
 _LATER = "event_id,order_id,version,received,status\n" + "".join(
     f"f{number},order-8,{number},2026-02-01 12:00:00,paid\n" for number in (2, 3)
 )

@@ -36,6 +36,7 @@ class Workloads:
 
     def __init__(self, home: Path, count: int) -> None:
         self._lake, self._count, self._batches = Lake(home, Path.cwd(), Path.cwd()), count, 0
+        self._continued = 0
         self._lake.spark.sql("create database source")
 
     def small(self) -> float:
@@ -43,6 +44,17 @@ class Workloads:
         generate(self._lake.spark, "source.small", 100, 10, first=10 * self._batches + 1)
         self._batches += 1
         self._lake.run("source.small", "small", rulesets=RULESETS, as_of=AS_OF)
+        return self._lake.elapsed()
+
+    def continued(self) -> float:
+        """1,000 further messages after a large table, with the default clock and lookback."""
+        spark, length = self._lake.spark, max(self._count // 1000, 1)
+        if not self._continued:
+            generate(spark, "source.continued", 1000, length)
+            self._lake.run("source.continued", "continued", rulesets=RULESETS)
+        self._continued += 1
+        generate(spark, "source.continued", 1000, 1, first=length + self._continued)
+        self._lake.run("source.continued", "continued", rulesets=RULESETS)
         return self._lake.elapsed()
 
     def large(self) -> float:

@@ -25,6 +25,9 @@ def compare(tmp_path_factory):
         except (RefusedError, TypeError):
             return False
         parsed = today.parsed(variables)
+        # The defaults of these two have changed, and so have their names within the macros.
+        assert released.pop("as_of") == (parsed["clock"] or "now")
+        del released["arrivals_lookback"]
         if parsed["rulesets"] != released["rulesets"]:
             # A new field changes this hash. Records that were set aside are then tried once more.
             del released["hash_of_records"]

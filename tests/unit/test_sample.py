@@ -168,7 +168,7 @@ def test_classic_example(sequences: dict[str, list[dict[str, Any]]]) -> None:
 
 def test_contradictory_messages_contradict(sequences: dict[str, list[dict[str, Any]]]) -> None:
     payments = sequences["payments-2001"]
-    assert [record["sequence_number"] for record in payments].count(0) == 1
+    assert [record["sequence_number"] for record in payments].count(-1) == 1
 
     after_last = sequences["payments-2003"][-1]
     assert after_last["sequence_number"] == 40
