@@ -1,5 +1,6 @@
 """Each procedure of the manual's page Repair leaves a consumer with every row once."""
 
+import re
 import shlex
 
 import pytest
@@ -67,9 +68,16 @@ def test_incremental_repairs_of_a_backfill_a_lost_number_and_a_wrong_one(user):
 
     # The rebuilt model has the consumer's run number, but other rows in that run.
     user.rows("delete from {s}.consumer where settled_run > 1")
-    user.dbt(
-        "run", "--select", "ordered_versions", "--full-refresh", "--vars", "resequencer__expired_rows: drop"
+    refresh = (
+        "run",
+        "--select",
+        "ordered_versions",
+        "--full-refresh",
+        "--vars",
+        "resequencer__expired_rows: drop",
     )
+    user.rows(re.search("then run: (.*)", user.refusal(*refresh))[1])
+    user.dbt(*refresh)
     assert "It was rebuilt or restored" in user.refusal("run", "--select", "consumer")
 
 

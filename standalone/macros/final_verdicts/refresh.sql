@@ -7,6 +7,7 @@
     {%- set has_verdicts = modules.re.search('settled_run\\b', types | join(' ')) if rule.loaded_at else names.last_run in own -%}
     {%- if not has_verdicts -%}{%- do return({'rows': relation, 'guard': none}) -%}{%- endif -%}
 
+    {%- do resequencer._check_no_row_rejected(names) if names.reason in types and resequencer.is_building() -%}
     {%- set identity = resequencer._identity_of_stored_rows(rule, resequencer.known_columns(relation), types) -%}
     {%- set can_keep = identity and rule.loaded_at and names.last_run in types and resequencer.can_read_replaced_table() -%}
     {%- if can_keep and resequencer.expired_rows_choice() == 'keep' and not resequencer.is_partial_run() -%}
@@ -16,6 +17,16 @@
     {%- set count = resequencer._count_of_expired_rows(relation, identity) if identity else 'select count(*) from ' ~ this -%}
     {%- set guard = resequencer.check_refresh(count, resequencer.can_be_queried(relation, arguments), can_keep) -%}
     {%- do return({'rows': relation, 'guard': guard}) -%}
+{%- endmacro %}
+
+{% macro _check_no_row_rejected(names) -%}
+    {%- set rows = this ~ ' where ' ~ names.verdict ~ " = 'failure' and " ~ names.reason ~ " = 'rejected'" -%}
+    {%- if run_query('select 1 from ' ~ rows ~ ' limit 1').rows -%}
+        {%- do exceptions.raise_compiler_error(
+            'A full refresh of ' ~ model.name ~ ' would release the rows that judge_again has rejected.'
+            ~ ' Fix: remove them from the input if it still has them, and then run: delete from ' ~ rows
+        ) -%}
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro _identity_of_stored_rows(rule, columns, types) -%}

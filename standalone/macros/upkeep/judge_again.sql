@@ -31,7 +31,10 @@
             'also', consumer, 'a consumer of new_releases'
         ) -%}
     {%- endfor -%}
-    {%- for consumer in consumers -%}{%- do run_query('delete from ' ~ consumer ~ ' where ' ~ rows) -%}{%- endfor -%}
+    {%- for consumer in consumers -%}
+        {%- do run_query('delete from ' ~ consumer ~ ' where ' ~ rows) -%}
+        {%- do print(consumer ~ ': the sequence is deleted.') -%}
+    {%- endfor -%}
 
     {#- A rejected row stays stored, so the input cannot bring it back. -#}
     {%- set stored, changes = resequencer.types_of_columns(table), [] -%}
