@@ -216,7 +216,8 @@ def test_a_fix_message_keeps_a_line_feed_an_umlaut_and_a_message_inside_it():
     found = texts("\r\n".join([sent[0], "Logon sent", *sent[1:], ""]).encode("latin-1"), FIX)
     assert found.pop(1).startswith("the line has no FIX message")
     assert found == sent
-    assert texts(fix("58=€").encode("cp1252"), settings_of("fix", {"encoding": "cp1252"})) == [fix("58=€")]
+    message = valid_fix("58=€", "cp1252")
+    assert texts(message.encode("cp1252"), settings_of("fix", {"encoding": "cp1252"})) == [message]
 
 
 INNER = valid_fix("58=ü")

@@ -34,7 +34,8 @@ def test_the_ledger_gives_the_macros_results_after_the_move(project, tmp_path):
         "bake_time", "as_of='newest', bake_time"
     )
     user.models(
-        ordered_events=final_config() + ordered.replace("bake_time", "loaded_at='received_at', bake_time"),
+        ordered_events=final_config()
+        + ordered.replace("bake_time", "loaded_at='received_at', strict_bake_time=true, bake_time"),
         order_gaps=ordered.replace(".resequence(", ".missing_numbers("),
         order_status=ordered.replace(".resequence(", ".sequence_status("),
     )
