@@ -68,16 +68,9 @@ def test_incremental_repairs_of_a_backfill_a_lost_number_and_a_wrong_one(user):
 
     # The rebuilt model has the consumer's run number, but other rows in that run.
     user.rows("delete from {s}.consumer where settled_run > 1")
-    refresh = (
-        "run",
-        "--select",
-        "ordered_versions",
-        "--full-refresh",
-        "--vars",
-        "resequencer__expired_rows: drop",
-    )
+    refresh = ("run", "--select", "ordered_versions", "--full-refresh")
     user.rows(re.search("then run: (.*)", user.refusal(*refresh))[1])
-    user.dbt(*refresh)
+    user.dbt(*refresh, "--vars", "resequencer__expired_rows: drop")
     assert "It was rebuilt or restored" in user.refusal("run", "--select", "consumer")
 
 
@@ -105,7 +98,7 @@ def test_repairs_of_a_restart_a_renamed_column_and_a_bad_load(user):
     user.models(order_events="select * from {{ ref('raw_events') }}")
     assert "version" in user.refusal("run")
     user.models(order_events=blocks(section("A renamed column"), "sql")[0].replace(" from", ", boot_id from"))
-    ((before,),) = user.rows("select max(version) from (describe history {s}.ordered_versions)")
+    before = user.rows("describe history {s}.ordered_versions limit 1")[0].version
     user.dbt(*commands(user, "A renamed column")[0])
     assert sorted(consumed(user)[7]) == [1, 1, 2, 2, 3]
 

@@ -16,10 +16,13 @@ def compare(tmp_path_factory):
     """Compares one set of variables. Returns whether the release accepted it."""
     release = SettingsMacros(unpack(NEWEST, tmp_path_factory.mktemp("release") / NEWEST))
     today = SettingsMacros(ROOT)
+    new_settings = set(today.of_project) - set(release.of_project)
     # The default of a new setting would enter the hash of the config.
     today.of_project = release.of_project
 
     def compared(variables):
+        if new_settings & set(variables):
+            return False
         try:
             released = release.parsed(variables)
         except (RefusedError, TypeError):

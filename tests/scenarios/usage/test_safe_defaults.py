@@ -3,8 +3,9 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from tests.support.process import ProcessProject
+from pyspark.sql import SparkSession
 from tests.support.project import failure_text
+from tests.support.team import COLUMNS, Team
 
 LEDGER = ("--select", "+resequencer__ledger")
 VERDICTS = (
@@ -67,25 +68,18 @@ def test_a_lagging_loader_a_late_commit_and_a_refresh_lose_nothing(project):
 @pytest.mark.long(part="stock")
 def test_the_same_troubles_on_stock_dbt_spark(project, tmp_path):
     project.start_spark()
-    (folder := tmp_path / "raw").mkdir()
-    stock = ProcessProject.on_stock(tmp_path / "stock", project.landing)
-    settings = {**README, "lean": True, "arrivals_relation": f"parquet.`{folder}`"}
-    for load_id, rows in [(1, [(1, 60), (3, 59)]), (3, [(2, 58)]), (2, [(4, 57)])]:
-        values = ", ".join(f"({load_id}, 'a', {number}, timestamp'{ago(age)}')" for number, age in rows)
-        project.query(
-            f"insert overwrite directory '{folder}/part={load_id}' using parquet"
-            f" select * from values {values} as rows (load_id, sequence_id, sequence_number, arrived_at)"
-        )
-        stock.run(*LEDGER, **settings)
-    for file in (folder / "part=1").iterdir():
-        file.unlink()
-    refresh = stock.start(*LEDGER, "--full-refresh", **settings)
-    assert "lacks 2 rows that the lake has" in refresh.communicate()[0]
-    assert refresh.returncode != 0
-    rows = project.query(
-        VERDICTS.replace("{s}.resequencer__ledger", f"delta.`{stock.warehouse()}/resequencer__ledger`")
-    )
-    assert sorted(map(tuple, rows)) == [(f"a{number}", "released") for number in (1, 2, 3, 4)]
+    (tmp_path / "shop").mkdir()
+    team, now = Team(SparkSession.active(), tmp_path / "shop"), datetime.now(UTC)
+    rows = [
+        (load_id, "a", number, now - timedelta(minutes=age), "new")
+        for load_id, number, age in [(1, 1, 60), (1, 3, 59), (3, 2, 58), (2, 4, 57)]
+    ]
+    for landed in (rows[:2], rows[2:3], rows[3:]):
+        team.land(landed)
+        team.dbt("run", *LEDGER)
+    team.replace("events", COLUMNS, rows[2:])
+    assert "lacks 2 rows that the lake has" in team.refusal("run", *LEDGER, "--full-refresh")
+    assert sorted(map(tuple, team.rows(VERDICTS))) == [(f"a{number}", "released") for number in (1, 2, 3, 4)]
 
 
 @pytest.mark.long(part="sources")
