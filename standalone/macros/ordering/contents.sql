@@ -48,7 +48,8 @@
 {% macro _ignored_names(rule) -%}
     {#- The columns that say when a row came. Those of the sequence and the number may differ in their spelling. -#}
     {%- set of_arrival = ([rule.arrived_at, rule.loaded_at] + rule.tiebreak) | select | join(' ') -%}
-    {%- set names = modules.re.findall('`[^`]+`|\\w+', modules.re.sub("'[^']*'|\\w+ *[(]|[.]\\w+", ' ', of_arrival)) -%}
+    {%- set names = [] -%}
+    {%- do names.extend(modules.re.findall('`[^`]+`|\\w+', modules.re.sub("'[^']*'|\\w+ *[(]|[.]\\w+", ' ', of_arrival))) -%}
     {%- for sql in rule.sequence + [rule.number] if modules.re.fullmatch('`[^`]+`|\\w+', sql) -%}{%- do names.append(sql) -%}{%- endfor -%}
     {%- do return(names | map('trim', '`') | map('lower') | unique | list or ['']) -%}
 {%- endmacro %}
