@@ -107,6 +107,7 @@ def test_incremental_verdicts_agree_with_the_oracle_and_stay(user, names):
             "resequence",
             "ref('baked')",
             sequence="id",
+            start=1,
             number="n",
             arrived_at="timestamp_micros(_arrived_us)",
             prefix="again_",
