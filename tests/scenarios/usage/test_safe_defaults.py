@@ -82,7 +82,6 @@ def test_the_same_troubles_on_stock_dbt_spark(project, tmp_path):
     assert sorted(map(tuple, team.rows(VERDICTS))) == [(f"a{number}", "released") for number in (1, 2, 3, 4)]
 
 
-@pytest.mark.long(part="sources")
 def test_max_lag_ends_a_wait_and_a_refresh_may_drop_rows(project):
     create(project)
     load(project, 1, ("a", 2, 180))
@@ -117,7 +116,6 @@ def test_a_sample_writes_nothing_and_a_zero_needs_a_start(project):
     assert any("The last 10 messages of orders / a were all bypassed" in line for line in told)
 
 
-@pytest.mark.long(part="sources")
 def test_a_time_key_in_the_future_waits(project):
     rulesets = [
         {"name": "planned", "match": {"properties": [{"sequence_id": "^p$"}]}, "planned_times": True},
@@ -137,7 +135,6 @@ def test_a_time_key_in_the_future_waits(project):
     assert sorted(map(tuple, found)) == [("m", "pending", 2), ("p", "released", 1)]
 
 
-@pytest.mark.long(part="files")
 def test_files_without_times_follow_the_current_time(project):
     project.variables = {
         "as_of": None,
