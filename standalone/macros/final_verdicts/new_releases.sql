@@ -14,7 +14,12 @@
         ~ resequencer.stored_fact(names.last_run, 'clock_us') ~ ')' -%}
     {%- set read = resequencer._newest_read_run(run, run_id) if execute and resequencer.is_incremental_model() else none -%}
     {%- set is_partial = resequencer.is_partial_run() and resequencer.is_incremental_model() -%}
-    {%- do resequencer._check_read_run(relation, names, id, read) if read and not is_partial and resequencer.can_be_queried(relation) -%}
+    {%- if resequencer.is_building() and resequencer.is_incremental_model() and not is_partial -%}
+        {%- do resequencer.check_argument(
+            resequencer.can_be_queried(relation), 'relation', relation | string, 'the model itself, so that a rebuild can be noticed'
+        ) -%}
+        {%- do resequencer._check_read_run(relation, names, id, read) if read -%}
+    {%- endif -%}
 
     {%- set internal = ['_row_key'] -%}
     {%- for name in names.values() if name.startswith(prefix ~ '_') -%}{%- do internal.append(name) -%}{%- endfor -%}
