@@ -4,28 +4,30 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator
-from fnmatch import fnmatchcase
 from pathlib import Path
 
-_BRACES = re.compile(r"(?<!\\)\{((?:[^{}\\]|\\.)*)\}")
+from bracex import expand
+from wcmatch.fnmatch import CASE, DOTMATCH, fnmatch
+
+_ONE_CHOICE = re.compile(r"(?<!\\)\{([^{},]*)\}")
 
 
-def python_globs(pattern: str) -> Iterator[str]:
-    """The patterns for `glob` and `fnmatch` that together match what a Hadoop glob matches."""
-    if braces := _BRACES.search(pattern):
-        for choice in re.split(r"(?<!\\),", braces[1]):
-            yield from python_globs(pattern[: braces.start()] + choice + pattern[braces.end() :])
-    else:
-        yield re.sub(r"\\(.)", r"[\1]", pattern.replace("[^", "[!"))
+def choices_of(pattern: str) -> list[str]:
+    """The globs without braces that together match what a Hadoop glob matches. Hadoop reads `{a}` as `a`."""
+    return expand(_ONE_CHOICE.sub(r"\1", pattern), keep_escapes=True, limit=0)
+
+
+def matches(name: str, glob: str) -> bool:
+    """Whether one name of a path matches a glob without braces."""
+    return fnmatch(name, glob, flags=CASE | DOTMATCH)
 
 
 def covers(pattern: str, file: Path) -> bool:
     """Whether a landing path matches a file or a folder above it. The file need not exist."""
-    for choice in python_globs(re.sub("^file:/+", "/", pattern)):
+    for choice in choices_of(re.sub("^file:/+", "/", pattern)):
         for normalize in (os.path.abspath, os.path.realpath):
             wanted, parts = Path(normalize(choice)).parts, Path(normalize(file)).parts
             pairs = zip(parts, wanted, strict=False)
-            if len(parts) >= len(wanted) and all(a == b or fnmatchcase(a, b) for a, b in pairs):
+            if len(parts) >= len(wanted) and all(a == b or matches(a, b) for a, b in pairs):
                 return True
     return False

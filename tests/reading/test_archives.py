@@ -1,7 +1,9 @@
 """zstd, Snappy, zip, tar and workbooks."""
 
+import gzip
 import json
 import random
+import sys
 from datetime import datetime
 
 import pytest
@@ -42,7 +44,7 @@ def test_each_member_has_its_own_header_and_a_bad_one_spares_the_others(pack):
         "a.csv": b"sequence_id,body\na,x\nb",
         "b.7z": b"7z\xbc\xaf",
         "c.csv": b"body;sequence_id\ny;c",
-        "d.xlsx": SHEET,
+        "d.csv": CSV.encode(),
     }
     first, short, second, *rest, unread = read(pack(members))
     assert (first, second, rest) == (
@@ -52,6 +54,30 @@ def test_each_member_has_its_own_header_and_a_bad_one_spares_the_others(pack):
     )
     assert short.endswith("/a/a.csv, line 3)")
     assert unread.endswith("7z archive. Fix: unpack it (file file:/landing/a/b.7z)")
+
+
+@pytest.mark.parametrize("pack", [zipped, tarred])
+@pytest.mark.parametrize(
+    ("name", "cause"),
+    [
+        ("a.gz", "compressed inside"),
+        ("hadoop.snappy", "compressed inside"),
+        ("a.xlsx", "workbook inside"),
+        ("a.tar", "tar archive inside"),
+    ],
+)
+def test_a_packed_member_fails_with_its_cause(pack, name, cause):
+    inner = (PACKERS | {"a.gz": gzip.compress, "a.xlsx": lambda _: SHEET})[name](CSV.encode())
+    sound, fault = read(pack({name: inner, "b.csv": ONE.encode()}))
+    assert sound == {"sequence_id": "a", "body": "x"}
+    assert cause in fault
+    assert fault.endswith(f"/a/{name})")
+
+
+def test_a_missing_library_is_no_damage(monkeypatch):
+    monkeypatch.setitem(sys.modules, "openpyxl", None)
+    with pytest.raises(ImportError):
+        read(SHEET)
 
 
 def test_a_sheet_is_read_like_csv():
@@ -138,7 +164,8 @@ def test_each_new_filter_reads_only_the_members_that_it_adds():
     data, state = zipped(dict.fromkeys(NAMES, ONE)), None
     for glob, added in [
         ("*.cvs", []),
-        ("*.{csv,tsv}", ["a.csv", "in/b.tsv"]),
+        ("[^b-z].{csv}", ["a.csv"]),
+        ("*.{csv,tsv}", ["in/b.tsv"]),
         ("{*,_export/*,*.tmp}", ["_export/d.csv", "e.csv.tmp"]),
         ("*.{csv,tsv}", []),
         ("_*/*.csv", ["_day=1/c.csv"]),
@@ -167,10 +194,9 @@ def test_an_archive_has_a_time_only_if_each_member_has():
     assert not with_filter(zipped({"a": timed, "b": ONE}), "*")[0].has_time
 
 
-@pytest.mark.parametrize("pack", [bytes, lambda data: zipped({"a.xlsx": data})], ids=["alone", "zipped"])
 @pytest.mark.parametrize("options", [{}, {"linesep": "~", "sep": ";"}])
-def test_an_error_cell_is_no_value(pack, options):
-    data = pack(workbook([["Sequence Id", "body", "unused"], ["a", "x\ny", "#DIV/0!"], ["#N/A", "z"]]))
+def test_an_error_cell_is_no_value(options):
+    data = workbook([["Sequence Id", "body", "unused"], ["a", "x\ny", "#DIV/0!"], ["#N/A", "z"]])
     sound, fault = read(data, options=options)
     assert sound == {"Sequence Id": "a", "sequence_id": "a", "body": "x\ny"}
     assert fault.startswith("the column sequence_id has the Excel error #N/A")
@@ -180,7 +206,6 @@ def test_an_error_cell_is_no_value(pack, options):
 
 def test_a_further_sheet_is_named():
     assert with_filter(SHEET, "*")[0].skipped == [("further_sheet", "Sheet1")]
-    assert with_filter(zipped({"a.xlsx": SHEET}), "*")[0].skipped == [("further_sheet", "a.xlsx/Sheet1")]
 
 
 @pytest.mark.parametrize("above", [0, 60])

@@ -1,5 +1,6 @@
 """Files that grow, are replaced or are touched, and which files SQL reads."""
 
+import bz2
 import gzip
 
 import pytest
@@ -44,6 +45,14 @@ def test_a_gzip_file_that_gets_another_member():
     one = gzip.compress(A.encode())
     first, _ = taken(one, JSON, name="a.gz")
     assert bodies(taken(one + gzip.compress(B.encode()), JSON, first.state, name="a.gz")[1]) == ["b"]
+
+
+def test_a_file_that_was_unreadable_for_a_while_gives_no_record_twice():
+    one, two = bz2.compress(A.encode()), bz2.compress(B.encode())
+    first, _ = taken(one, JSON, name="a.bz2")
+    half, (failure,) = taken(one + two[:20], JSON, first.state, name="a.bz2")
+    assert "truncated" in failure.fault
+    assert bodies(taken(one + two, JSON, half.state, name="a.bz2")[1]) == ["b"]
 
 
 def test_a_touched_file_is_not_read_and_a_replaced_one_is():

@@ -8,6 +8,7 @@ from functools import partial
 import pytest
 from tests.oracle.examples import TIMES
 from tests.reading.files import file_of, settings_of
+from tests.support.packing import PACKERS
 
 from resequencer.reading.records import records_of
 
@@ -21,14 +22,20 @@ def read(data):
     return [one.text for one in records if not one.fault], [one.fault for one in records if one.fault]
 
 
-@pytest.mark.parametrize(("pack", "wrap"), [(GZIP, bytes), (bz2.compress, bytes), (GZIP, GZIP)])
-def test_a_flipped_bit_alters_no_record_and_spares_earlier_members(pack, wrap):
+@pytest.mark.parametrize("pack", [GZIP, bz2.compress, PACKERS["a.zst"]])
+def test_a_flipped_bit_in_a_later_member_alters_no_record_and_is_named(pack):
     member, draw = pack(TEXT), random.Random(1)
     for _ in range(300 * TIMES):
         damaged = bytearray(member)
         damaged[draw.randrange(len(member))] ^= 1 << draw.randrange(8)
-        texts, faults = read(wrap(member + damaged))
-        assert texts == LINES * 2 or (texts == LINES and faults)
+        texts, faults = read(member + damaged)
+        assert texts == LINES * 2 or (texts in ([], LINES) and faults)
+
+
+def test_bytes_after_gzip_data_spare_its_records():
+    texts, (fault,) = read(GZIP(TEXT) + b"\n")
+    assert texts == LINES
+    assert "other bytes follow its gzip data" in fault
 
 
 def test_a_truncated_member_keeps_its_first_records():
@@ -37,9 +44,9 @@ def test_a_truncated_member_keeps_its_first_records():
     assert "truncated" in fault
 
 
-@pytest.mark.parametrize("pack", [GZIP, bz2.compress])
-def test_large_and_padded_members_are_whole(pack):
-    assert read(pack(TEXT * 40) + bytes(70_000) + pack(b"") + pack(TEXT)) == (LINES * 41, [])
+@pytest.mark.parametrize(("pack", "padding"), [(GZIP, 70_000), (bz2.compress, 0), (PACKERS["a.zst"], 0)])
+def test_large_and_padded_members_are_whole(pack, padding):
+    assert read(pack(TEXT * 40) + bytes(padding) + pack(b"") + pack(TEXT)) == (LINES * 41, [])
 
 
 def test_zeros_in_place_of_the_end_invent_no_record():

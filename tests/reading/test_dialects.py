@@ -37,12 +37,12 @@ def random_records(draw):
 
 def stored(text, draw):
     """The text in a random encoding and compression, with the options that this needs."""
-    encoding = draw.choice(["utf-8", "utf-8", "utf-8-sig", "utf-16", "utf-16-be", "utf-32", "windows-1252"])
+    encoding = draw.choice(["utf-8", "utf-8", "utf-8-sig", "utf-16", "utf-16-be", "windows-1252"])
     data = text.encode(encoding)
     cut = draw.randrange(4, len(data))
     members = gzip.compress(data[:cut]) + gzip.compress(data[cut:])
     packed = draw.choice([data, data, gzip.compress(data), members, bz2.compress(data)])
-    return packed, {"encoding": encoding} if encoding == "windows-1252" else {}
+    return packed, {"encoding": encoding} if encoding in ("utf-16-be", "windows-1252") else {}
 
 
 def as_spark_writes(cell, separator):

@@ -164,17 +164,34 @@ def test_a_fault_in_every_line_is_not_read_again_and_again(format, line):
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_a_byte_order_mark_that_contradicts_the_option(encoding):
+def test_a_byte_order_mark_overrides_the_option(encoding):
     content = f"{HEADER}1,café".encode(encoding)
-    (failure,) = read(content, "csv", {"encoding": "windows-1252"})
-    assert "options.encoding says cp1252" in failure.fault
-    assert fields_of(read(content, "csv", {"encoding": encoding}))[0]["body"] == "café"
+    for option in (encoding, "windows-1252"):
+        assert fields_of(read(content, "csv", {"encoding": option}))[0]["body"] == "café"
+
+
+@pytest.mark.parametrize("format", ["csv", "json", "text"])
+@pytest.mark.parametrize(
+    ("encoding", "option"),
+    [
+        ("utf-32", "utf-8"),
+        ("utf-32", "utf-32"),
+        ("utf-32-be", "utf-8"),
+        ("utf-16-le", "utf-8"),
+        ("utf-16-be", "utf-8"),
+        ("utf-16-be", "utf-16"),
+    ],
+)
+def test_a_wide_encoding_that_is_not_read_is_named(format, encoding, option):
+    (failure,) = read(f"{A}\n{B}\n".encode(encoding), format, {"encoding": option})
+    assert "UTF-32, or UTF-16 without a byte order mark" in failure.fault
 
 
 @pytest.mark.parametrize("format", ["json", "text"])
-def test_gzip_within_gzip(format):
-    content = gzip.compress(b"".join(gzip.compress(f"{line}\n".encode()) for line in (A, B)))
-    assert [record.text for record in taken(content, settings_of(format), name="a.gz")[1]] == [A, B]
+def test_gzip_within_gzip_is_named(format):
+    content = gzip.compress(gzip.compress(f"{A}\n".encode()))
+    (failure,) = taken(content, settings_of(format), name="a.gz")[1]
+    assert "pack it only once" in failure.fault
 
 
 @pytest.mark.parametrize(

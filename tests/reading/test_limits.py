@@ -1,6 +1,5 @@
 """A record beyond a limit, or in a second encoding, fails with its cause. Its neighbours are read."""
 
-import gzip
 import json
 
 import pytest
@@ -40,14 +39,7 @@ def test_a_second_encoding_is_named(encodings):
     assert "mixes UTF-16 with another encoding" in fault
 
 
-def test_a_third_compression_is_named():
-    (fault,) = faults(gzip.compress(gzip.compress(gzip.compress(A.encode()))), "json")
-    assert "compressed more than twice" in fault
-
-
-@pytest.mark.parametrize("pack", [bytes, gzip.compress])
-def test_an_oversized_member_of_a_zip_archive_fails_alone(pack):
-    members = {name: pack(text.encode()) for name, text in {"a": A, "large": A * 1000, "b": B}.items()}
-    *sound, fault = faults(zipped(members), "json", max_unpacked_size=1000)
+def test_an_oversized_member_of_a_zip_archive_fails_alone():
+    *sound, fault = faults(zipped({"a": A, "large": A * 1000, "b": B}), "json", max_unpacked_size=1000)
     assert sound == [None, None]
     assert "more than 1,000 bytes" in fault

@@ -228,7 +228,7 @@ class Fuzzer:
         unpacked = zlib.decompressobj(31).decompress(whole[:length]) if length > 10 else b""
         # A damaged member also ends with a small number or with zeros, so the reader may distrust such a file.
         last_number = int.from_bytes(whole[:length][-4:], "little")
-        looks_damaged = length < len(whole) - 1 and last_number < len(unpacked) + 2**20
+        looks_damaged = last_number < len(unpacked) + 2**20
         self.keep(lines, 0 if looks_damaged else len(unpacked), len(unpacked), before)
         self.landed.unreadable.add(f"cut-{self.count}.json.gz")
 

@@ -47,6 +47,6 @@ PACKERS = {
     "hadoop.snappy": lambda data: len(data).to_bytes(4) + sized_blocks(data),
     "java.snappy": lambda data: b"\x82SNAPPY\0\0\0\0\1\0\0\0\1" + sized_blocks(data),
     "a.zip": lambda data: zipped({"in/": b"", "in/a": data, "__MACOSX/in/._a": b"\0\5"}),
-    "a.tar": lambda data: tarred({"./a.gz": gzip.compress(data, mtime=0)}),
+    "a.tar": lambda data: tarred({"./a": data}),
     "a.tar.gz": lambda data: gzip.compress(tarred({"a": data}), mtime=0),
 }

@@ -13,7 +13,8 @@ from urllib.parse import unquote
 from resequencer.proposing.header import header_names
 from resequencer.proposing.model import ProposalError
 from resequencer.reading.archives import texts_of
-from resequencer.reading.content import CHUNK_SIZE, UNDECODED, BrokenFileError, File
+from resequencer.reading.compression import CHUNK_SIZE
+from resequencer.reading.content import UNDECODED, BrokenFileError, File
 from resequencer.reading.csv_records import csv_records, layout_and_lines
 from resequencer.reading.fix_records import GARBLED
 from resequencer.reading.json_records import json_records

@@ -6,6 +6,7 @@ not clean.
 
 from __future__ import annotations
 
+import codecs
 import re
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -13,7 +14,7 @@ from functools import partial
 import pyarrow as pa
 from pyarrow import json as arrow_json
 
-from resequencer.reading.content import BrokenFileError, File, compression_of, decoded, encoding_of, unpacked
+from resequencer.reading.content import BrokenFileError, File, text_of, unpacked
 from resequencer.reading.csv_headers import LaterHeaders
 from resequencer.reading.csv_layout import Layout, given_dialect
 from resequencer.reading.csv_records import layout_and_lines
@@ -21,7 +22,8 @@ from resequencer.reading.limits import MAX_DIGITS, MAX_TEXT_SIZE, is_within_limi
 from resequencer.reading.model import Settings, other_spellings, plain_name
 
 _BLOCK_SIZE = 1 << 20
-_ENDINGS = {".gz": "gzip", ".bz2": "bzip2"}
+_CODECS = {".gz": "gzip", ".bz2": "bz2"}
+_PACKED = (*_CODECS, ".gzip", ".snappy", ".zst", ".zstd")
 _BOM = "\ufeff".encode()
 _ENVELOPES = re.compile(rb"[}\]][ \t]*[{\[]")
 _LOWER_CASE = bytes(range(256)).lower()
@@ -34,23 +36,20 @@ class _NotCleanError(Exception):
 
 def clean_count(file: File, settings: Settings) -> int | None:
     """Return the number of records of a clean file, and None for any other file."""
-    # Spark goes by a name's ending. Hadoop cannot open a local name with a colon.
-    if compression_of(file) != _ENDINGS.get(file.path.suffix) or ":" in file.path.name:
-        return None
-    if (
-        file.path.suffix.lower() in (".gz", ".gzip", ".bz2", ".snappy", ".zst", ".zstd")
-        and file.path.suffix not in _ENDINGS
-    ):
-        return None
     try:
+        # Spark goes by a name's ending. Hadoop cannot open a local name with a colon.
+        ending = file.path.suffix
+        _require(file.compression == _CODECS.get(ending) and ":" not in file.path.name)
+        _require(ending in _CODECS or ending.lower() not in _PACKED)
+        _require(codecs.lookup(settings.encoding).name == "utf-8")
         count_in: Callable[[bytes, list[bytes]], int]
         header_lines = 0
         if settings.format == "csv":
-            layout, _ = layout_and_lines(decoded(file, settings), settings)
+            layout, _ = layout_and_lines(text_of(unpacked(file), settings), settings)
             _require(_is_plain(layout, settings))
             count_in, header_lines = partial(_csv_count, layout), int(layout.header is not None)
         else:
-            next(decoded(file, settings), None)
+            next(text_of(unpacked(file), settings), None)
             count_in = partial(_json_count if settings.format == "json" else _text_count, settings)
         return sum(count_in(block, lines) for block, lines in _blocks(file, settings)) - header_lines
     except (_NotCleanError, BrokenFileError, UnicodeDecodeError, pa.ArrowException):
@@ -77,7 +76,6 @@ def _blocks(file: File, settings: Settings) -> Iterator[tuple[bytes, list[bytes]
         if not rest:
             return
         if is_first:
-            _require(encoding_of(bytes(rest[:4]), settings) == "utf-8")
             _require(not is_whole or len(rest) <= _BLOCK_SIZE)
             _require(not (rest.startswith(_BOM) and (is_whole or given)))
             rest, is_first = rest.removeprefix(_BOM), False

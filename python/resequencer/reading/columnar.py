@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from typing import Any, BinaryIO
+from typing import Any
 
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -12,9 +12,8 @@ from pyspark.errors import PySparkException
 from pyspark.sql.pandas.types import from_arrow_schema, to_arrow_schema
 from pyspark.sql.types import StructType
 
-from resequencer.reading.content import CHUNK_SIZE, File
-
-_SYNC_SIZE = 16
+from resequencer.reading.compression import CHUNK_SIZE
+from resequencer.reading.content import File
 
 
 def has_values(file: File, column: str) -> bool:
@@ -82,37 +81,16 @@ def avro_schema(file: File) -> bytes | None:
 
     Spark takes a truncated file for a shorter one. A whole file ends with the sync marker of its header.
     """
+    from fastavro.read import HEADER_SCHEMA, schemaless_reader  # slow to import
+
     with file.opened() as stream:
         try:
-            if stream.read(4) != b"Obj\x01":
-                return None
-            metadata = {}
-            while count := _long(stream):
-                if count < 0:
-                    _long(stream)  # the size of the block
-                for _ in range(abs(count)):
-                    name = _bytes(stream, file)
-                    metadata[name] = _bytes(stream, file)
-        except ValueError:
+            header: Any = schemaless_reader(stream, HEADER_SCHEMA)
+        except (EOFError, IndexError, MemoryError, OverflowError, ValueError):
             return None
-        marker = stream.read(_SYNC_SIZE)
-        stream.seek(max(0, file.size - _SYNC_SIZE))
-        return metadata.get(b"avro.schema") if stream.read(_SYNC_SIZE) == marker else None
-
-
-def _long(stream: BinaryIO) -> int:
-    """Avro's zigzag number."""
-    value = 0
-    for shift in range(0, 70, 7):
-        (byte,) = stream.read(1)
-        value |= (byte & 0x7F) << shift
-        if byte < 0x80:
-            return (value >> 1) ^ -(value & 1)
-    raise ValueError("the number has no end")
-
-
-def _bytes(stream: BinaryIO, file: File) -> bytes:
-    size = _long(stream)
-    if not 0 <= size <= file.size:
-        raise ValueError("the size does not fit the file")
-    return stream.read(size)
+    ending = b"".join(file.chunks(file.size - len(header["sync"])))
+    return (
+        header["meta"].get("avro.schema")
+        if (header["magic"], header["sync"]) == (b"Obj\x01", ending)
+        else None
+    )

@@ -6,10 +6,11 @@ import os
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from glob import glob
 from urllib.parse import quote
 
-from resequencer.globs import python_globs
+from wcmatch.glob import glob
+
+from resequencer.globs import choices_of
 from resequencer.reading.content import UNDECODED
 
 _HIDDEN = re.compile(r"[.]|_[^=]*$")
@@ -52,8 +53,8 @@ def find_obstacles(folder: str, pattern: str) -> Obstacles:
 
     # Hadoop also lists the folders that the first parts of a glob match.
     pattern = pattern.rstrip("/") or "*"
-    starts = {one[: slash.start()] for one in python_globs(pattern) for slash in re.finditer("/", one)}
-    on_the_way = {name for start in starts for name in glob(f"{start}/", root_dir=folder)}  # noqa: PTH207
+    starts = {one[: slash.start()] for one in choices_of(pattern) for slash in re.finditer("/", one)}
+    on_the_way = glob([f"{start}/" for start in starts], root_dir=folder)
     closed = tuple(
         name for name in sorted(on_the_way) if not os.access(f"{folder}/{name[:-1]}", os.R_OK | os.X_OK)
     )
@@ -68,7 +69,7 @@ def find_obstacles(folder: str, pattern: str) -> Obstacles:
 
 
 def _matches(folder: str, pattern: str) -> list[str]:
-    return sorted({name for one in python_globs(pattern) for name in glob(one, root_dir=folder)})  # noqa: PTH207
+    return sorted(glob(choices_of(pattern), root_dir=folder))
 
 
 def _escaped(name: str, depth: int) -> str:

@@ -150,9 +150,8 @@ def _record(message: _Message, settings: Settings, is_cut: bool) -> Record:
     elif declared := _character_set(text):
         fault = f"the message is not {declared} text, as its MSH-18 says"
     else:
-        encoding = settings.option("encoding", "charset") or "UTF-8"
         fault = (
-            f"the message is not {encoding} text, and its MSH-18 names no known character set"
+            f"the message is not {settings.encoding} text, and its MSH-18 names no known character set"
             ". Fix: set options.encoding, for example to windows-1252"
         )
     return Record(text, fault=fault, line=message.line, is_readable=False)
@@ -164,7 +163,7 @@ def _decoded(text: str, settings: Settings) -> str | None:
         return text
     declared = _character_set(text)
     if declared is None:
-        return decoded_again(text, "utf-8", settings.option("encoding", "charset"))
+        return decoded_again(text, "utf-8", settings.encoding)
     # Windows writes curly quotes where ISO 8859-1 has control characters.
     superset = "cp1252" if declared == "iso8859-1" else None
     return decoded_again(text, "utf-8" if declared in _WESTERN else None, superset, declared)

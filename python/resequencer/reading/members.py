@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import re
-from fnmatch import fnmatchcase
 from pathlib import PurePosixPath
 from typing import Literal
 
-from resequencer.globs import python_globs
+from resequencer.globs import choices_of, matches
 
 UNFINISHED = re.compile(
     r"\.(?:partial|part|filepart|tmp|temp|crdownload|download|uploading|inprogress|_COPYING_)$", re.IGNORECASE
@@ -22,14 +21,14 @@ Choice = Literal["read", "ignored", "hidden_member", "unfinished_member"]
 def choice_for(path: PurePosixPath, member_filter: str) -> Choice:
     """Return what happens to a member. A filter that spells out a hidden or unfinished name selects it."""
     names = [name for name in path.parts if name not in ("/", "..")]
-    choices = [_choice(names or [""], glob.split("/")) for glob in python_globs(member_filter)]
+    choices = [_choice(names or [""], glob.split("/")) for glob in choices_of(member_filter)]
     return min(choices, key=lambda choice: (choice != "read", choice == "ignored"))
 
 
 def _choice(names: list[str], globs: list[str]) -> Choice:
     """The globs apply to the last names of the path."""
     globs = ["*"] * (len(names) - len(globs)) + globs
-    if len(globs) > len(names) or not all(map(fnmatchcase, names, globs)):
+    if len(globs) > len(names) or not all(map(matches, names, globs)):
         return "ignored"
     unasked = [name for name, glob in zip(names, globs, strict=True) if name[:1] != glob[:1]]
     if any(map(_CLUTTER.match, unasked)):

@@ -45,6 +45,11 @@ class Settings:
         """The glob that selects the members of an archive."""
         return self.option("memberglobfilter") or "*"
 
+    @property
+    def encoding(self) -> str:
+        """The encoding of a text that has no byte order mark."""
+        return self.option("encoding", "charset") or "UTF-8"
+
     def option(self, *names: str) -> str | None:
         """Return the first of these options that is set."""
         return next((self.options[name] for name in names if name in self.options), None)

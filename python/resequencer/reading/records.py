@@ -66,8 +66,8 @@ def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: st
         records = sheet_records(chunks, settings)
     else:
         records = csv_records(*with_usual_line_ends(chunks, settings), escape)
-    encoding = settings.option("encoding", "charset") or "UTF-8"
-    undecoded = f"the record is not {encoding} text. Fix: set options.encoding, for example to windows-1252"
+    fix = "Fix: set options.encoding, for example to windows-1252"
+    undecoded = f"the record is not {settings.encoding} text. {fix}"
     for record in records:
         is_named = record.fault and settings.format in PROTOCOLS
         if not is_named and not record.text.isascii() and UNDECODED.search(record.text):

@@ -1,21 +1,19 @@
-"""Unpacks Snappy's containers block by block: the framed format, Hadoop's and snappy-java's."""
+"""Unpacks Snappy's framed format, and Hadoop's and snappy-java's, which no library reads in full."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import IO
-
-from resequencer.reading.streams import stream_of
 
 FRAMED, OF_JAVA = b"\xff\x06\0\0sNaPpY", b"\x82SNAPPY\0"
 _LARGEST_BLOCK = 1 << 27
 
 
-def snappy_blocks(chunks: Iterable[bytes]) -> Iterator[bytes]:
+def snappy_blocks(stream: IO[bytes]) -> Iterator[bytes]:
     """Yield the unpacked blocks. Raises EOFError if the data is truncated, and OSError if it is corrupt."""
     from cramjam import DecompressionError, snappy
 
-    stream, container = stream_of(chunks), b""
+    container = b""
 
     def block(size: int) -> bytes:
         packed = _exactly(stream, size)

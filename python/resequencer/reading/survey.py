@@ -15,7 +15,7 @@ from typing import Literal
 from resequencer.reading import columnar
 from resequencer.reading.archives import Skipped, is_archive, texts_of
 from resequencer.reading.clean import clean_count
-from resequencer.reading.content import FRAMES, BrokenFileError, File, StorageError, compression_of, decoded
+from resequencer.reading.content import FRAMED_LZ4, BrokenFileError, File, StorageError, text_of, unpacked
 from resequencer.reading.csv_records import layout_and_lines
 from resequencer.reading.csv_rows import NO_CLOSING_QUOTE
 from resequencer.reading.fix_records import last_unframed
@@ -146,9 +146,10 @@ def _is_text(file: File, settings: Settings) -> bool:
     """Whether the Python readers know the format, the compression and the line ends."""
     has_usual_lines = settings.options.get("linesep", "\n") in ("\n", "\r\n", "\r")
     is_known = settings.format == "text" or (settings.format in ("json", "csv") and has_usual_lines)
-    is_for_spark = file.path.suffix.lower() in _CODECS_OF_SPARK and not file.head().startswith(tuple(FRAMES))
+    # Hadoop's codec finds no data in framed LZ4, and reports no error.
+    is_for_spark = file.path.suffix.lower() in _CODECS_OF_SPARK and not file.head().startswith(FRAMED_LZ4)
     is_for_python = settings.format in ("json", "csv") and (
-        compression_of(file) in ("zstd", "Snappy") or is_archive(file)
+        file.compression in ("zstd", "Snappy") or is_archive(file)
     )
     return is_for_python or settings.format in PROTOCOLS or (is_known and not is_for_spark)
 
@@ -177,7 +178,7 @@ def _plan_if_clean(file: File, settings: Settings, state: State) -> Plan | None:
         return None
     header, first_line = None, 1
     if settings.format == "csv":
-        layout, _ = layout_and_lines(decoded(file, settings), settings)
+        layout, _ = layout_and_lines(text_of(unpacked(file), settings), settings)
         header = layout.header.text if layout.header else first.text
         first_line = layout.first_line
     state = replace(state, count=count, is_read_by_sql=True, first_line=first_line)
@@ -266,9 +267,9 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
             waits = ends_its_lines and not tally.is_open_faulty and settings.format != "json"
     stop = max(ready, tally.known) if waits else total
     taken_open = tally.open_records[: stop - tally.finished]
-    state = replace(
-        state, count=tally.finished, open_records=taken_open, waits=waits, ends_its_lines=ends_its_lines
-    )
+    # A broken file may give fewer records than it gave. Those must not be loaded again once it is whole.
+    count = max(tally.finished, before.count if before and tally.broken else 0)
+    state = replace(state, count=count, open_records=taken_open, waits=waits, ends_its_lines=ends_its_lines)
     reader: Literal["python", "nobody"] = "python" if stop > tally.known or tally.broken else "nobody"
     if len(tally.members) <= _MEMBERS_NAMED and not settings.splits:
         state = replace(state, members=[{"place": at, "name": name} for name, at in tally.members.items()])

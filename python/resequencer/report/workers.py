@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-import atexit
 import os
-import shutil
 import sys
-from pathlib import Path
-from tempfile import mkdtemp
 from typing import Any
 
 from pyspark.sql import SparkSession
 
-import resequencer
+from resequencer.shipping import archive_for_workers
 
 
 def prepare_workers(session: SparkSession, credentials: Any) -> None:
@@ -26,9 +22,4 @@ def prepare_workers(session: SparkSession, credentials: Any) -> None:
         # Spark would take the first Python on the PATH, which may lack this package.
         session.sparkContext.pythonExec = os.environ.get("PYSPARK_PYTHON", sys.executable)
     else:
-        # The workers fetch the archive for as long as the session lives.
-        folder = mkdtemp(prefix="resequencer-")
-        atexit.register(shutil.rmtree, folder, ignore_errors=True)
-        package = Path(resequencer.__file__).parent
-        archive = shutil.make_archive(f"{folder}/{package.name}", "zip", package.parent, package.name)
-        session.addArtifacts(archive, pyfile=True)
+        session.addArtifacts(archive_for_workers(), pyfile=True)

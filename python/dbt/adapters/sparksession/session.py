@@ -5,16 +5,13 @@ import gc
 import logging
 import os
 import re
-import shutil
 import signal
 import socket
 import sys
 import warnings
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
-from importlib.resources import files
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from threading import Lock, current_thread, main_thread
 from types import FrameType
 from typing import Any, NoReturn
@@ -38,6 +35,7 @@ from resequencer.server.discovery import running_server
 from resequencer.server.fingerprint import digest
 from resequencer.setup import class_archive
 from resequencer.setup.java_environment import prepare_java_environment
+from resequencer.shipping import archive_for_workers
 
 SERVED = "resequencer.served"
 """This key marks the parameters of an embedded target that `resequencer serve` runs."""
@@ -53,7 +51,6 @@ _CONNECT_SECONDS = 10
 # would retry for ten minutes, but a restarted server has lost this session anyway.
 _RETRIES = 5
 
-_PACKAGE = "resequencer"
 # The macro override_spark_conf saves original values under this prefix.
 _SAVED = "resequencer.own."
 _SPREAD = re.compile(r"/\*\+ repartition\(")
@@ -64,7 +61,6 @@ _session: SparkSession | None = None
 _given: Mapping[str, str] | None = None
 _shipped: WeakSet[SparkSession] = WeakSet()
 # Spark's workers fetch archives from this folder for as long as the session lives.
-_archives: TemporaryDirectory[str] | None = None
 
 
 def spark_session(parameters: Mapping[str, str]) -> SparkSession:
@@ -94,7 +90,7 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
             # Spark's workers would use the first python3 on the PATH, which lacks this Python's packages.
             python = os.environ.setdefault("PYSPARK_PYTHON", sys.executable)
             if python == sys.executable and "spark.remote" not in parameters:
-                parameters = {"spark.python.daemon.module": f"{_PACKAGE}.worker_daemon", **parameters}
+                parameters = {"spark.python.daemon.module": "resequencer.worker_daemon", **parameters}
         # dbt-spark asks for Hive before each statement. A server has its own catalog and refuses.
         warnings.filterwarnings("ignore", "Failed to set spark.sql.catalogImplementation")
         builder = SparkSession.builder.enableHiveSupport()
@@ -186,17 +182,12 @@ def ship_package(parameters: Mapping[str, str]) -> None:
     Args:
         parameters: `server_side_parameters` of the profile.
     """
-    global _archives
     if has_workers_here(parameters):
         return
     with _starting:
         if _session is None or _session in _shipped:
             return
-        if _archives is None:
-            _archives = TemporaryDirectory(prefix="resequencer-")
-        folder = Path(str(files(_PACKAGE))).parent
-        archive = shutil.make_archive(f"{_archives.name}/{_PACKAGE}", "zip", folder, _PACKAGE)
-        _session.addArtifacts(archive, pyfile=True)
+        _session.addArtifacts(archive_for_workers(), pyfile=True)
         _shipped.add(_session)
 
 
