@@ -196,16 +196,20 @@ WIDE = {
 def test_a_table_in_a_terminal_says_what_it_leaves_out():
     lines, notes = fitted(WIDE, 60, is_chosen=False)
     assert lines[2:] == [
-        f"order-7      1                {'x' * 27}...",
-        f"注文         2                {'語' * 13}...",
+        f"order-7      1                {'x' * 29}…",
+        f"注文         2                {'語' * 14} …",
     ]
     assert notes == [
-        "Values are cut at ... in: body.",
+        "Values that end in … are cut.",
         "These columns do not fit: ruleset, arrived_at.",
         "Use --wide to see everything, or --columns to choose.",
     ]
     assert fitted(WIDE, 70, is_chosen=True)[0][0].split() == list(WIDE)[:4]
     assert fitted(WIDE, 600, is_chosen=False)[1] == []
+
+
+def test_a_table_does_not_read_a_value_as_markup():
+    assert fitted({"[b]": ["[red]:smile:[/]"]}, 60, is_chosen=True)[0][::2] == ["[b]", "[red]:smile:[/]"]
 
 
 def test_a_table_fits_any_terminal():
