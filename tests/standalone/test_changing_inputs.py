@@ -30,8 +30,8 @@ def test_incremental_models_of_release_0_5_continue(user):
     user.dbt("compile")
     assert user.spark.table(f"{user.schema}.latest").columns[-1] == "_definition"
 
-    # A select list of that release also works in a new schema.
-    listed = f"select id, n, note, load, {ADDED}, _row_count, _oldest from ({call('latest_state', table, **STATE)})"
+    # The changelog's select list fits both an upgraded table and a new one.
+    listed = f"select id, n, note, load, {ADDED}, bigint(null) as _row_count, int(null) as _oldest from ({call('latest_state', table, **STATE)})"
     user.models(listed=merged_by("id") + listed)
     user.replace("changes", COLUMNS, kept)
     user.dbt("run")
@@ -104,7 +104,7 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         pruned=merged_by(
             "id", incremental_predicates=["DBT_INTERNAL_DEST.n > 3"], merge_exclude_columns=["load"]
         )
-        + "-- We dropped _oldest.\n{# select _remembered from #}"
+        + "{# select _remembered from #}"
         + call("latest_state", table, **STATE),
         tracked=merged_by(HISTORY) + call("state_history", table, **STATE, track="note"),
     )
@@ -112,7 +112,6 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     skips, predicates = user.log
     assert "pruned: The merge skips load. That is safe only if" in skips
     assert "pruned: The config incremental_predicates is safe only if" in predicates
-    assert "_oldest" not in user.spark.table(f"{user.schema}.pruned").columns
     user.replace("changes", COLUMNS, rows[1:])
     user.dbt("run", "--sample", "1 day", "--select", "ordered")
 

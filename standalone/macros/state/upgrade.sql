@@ -38,8 +38,8 @@
 {%- endmacro %}
 
 {% macro empty_columns_of_0_5(previous_run) -%}
-    {#- A contract or select list with the columns of release 0.5.0 must fit both the upgraded table and a new one. -#}
-    {%- if '_oldest' in (previous_run.types or resequencer.names_in_model()) -%}
+    {#- A merge needs every column of an upgraded table. -#}
+    {%- if '_oldest' in previous_run.types -%}
         {%- for name, type in resequencer.columns_of_0_5().items() %}{{ type }}(null) as {{ name }}, {% endfor -%}
     {%- endif -%}
 {%- endmacro %}

@@ -12,8 +12,7 @@ from datetime import datetime
 
 import pytest
 import yaml
-from tests.support.manual import read
-from tests.support.project import ROOT
+from tests.support.manual import blocks, read
 from tests.support.recipes import FOLDER, in_any_order, outcome, prepare, read_recipe, run
 from tests.support.senders import captured_files, truth_of
 
@@ -122,13 +121,13 @@ def test_the_tshark_command_needs_no_signalling_and_the_port_separates_calls(pro
 
 
 @LONG
-@pytest.mark.parametrize("kind", ["hl7", "fix", "rtp"])
-def test_the_recipe_of_0_6_0_gives_what_it_gave(project, tmp_path, kind):
-    page = tmp_path / f"{kind}.md"
-    page.write_bytes(subprocess.check_output(["git", "show", f"cc338f32:docs/recipes/{kind}.md"], cwd=ROOT))
-    recipe = read_recipe(page)
+@pytest.mark.parametrize("kind", ["hl7", "fix"])
+def test_a_recipe_reads_finished_files_as_text_without_python(project, kind):
+    recipe = read_recipe(FOLDER / f"{kind}.md")
     prepare(project, recipe)
-    # Those are also the settings that the manual gives for stock dbt-spark.
+    (as_text,) = (one for one in blocks(read("docs/ledger/files.md"), "yaml") if "hl7_messages" in one)
+    landing = yaml.safe_load(as_text)["resequencer__landing"] if kind == "hl7" else {"format": "text"}
+    project.variables["landing"] = landing | {"path": project.variables["landing"]["path"]}
     project.variables["python_models"] = False
     run(project, recipe)
     assert in_any_order(outcome(project, list(recipe.rows[0]))) == in_any_order(recipe.rows)
