@@ -25,5 +25,6 @@ example:
         spark.sql.extensions: io.delta.sql.DeltaSparkSessionExtension
         spark.sql.catalog.spark_catalog: org.apache.spark.sql.delta.catalog.DeltaCatalog
         # The Spark in the repository's .venv has Delta's jars. For another Spark, add the line of its version.
+        # spark.jars.packages: io.delta:delta-spark_4.3_2.13:4.5.0    # Spark 4.3
         # spark.jars.packages: io.delta:delta-spark_4.1_2.13:4.4.0    # Spark 4.1
         # spark.jars.packages: io.delta:delta-spark_2.12:3.3.2        # Spark 3.5.5

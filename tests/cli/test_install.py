@@ -2,13 +2,15 @@
 
 import os
 import pty
+import re
 import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
-from tests.support.manual import ROOT, blocks, read
+from tests.support.manual import ROOT, blocks, python_imports, read
+from tests.support.packing import workbook
 from tests.support.reporting import count_runs
 
 pytestmark = pytest.mark.long(part="install")
@@ -19,14 +21,14 @@ OF_THIS_SUITE = (
 )  # fmt: skip
 
 
-def call(folder, *command, **streams):
-    """The output of a command that must succeed. It cannot reach this checkout's environment."""
+def call(folder, *command, fails=False, **streams):
+    """The output of a command. It cannot reach this checkout's environment."""
     environment = {name: value for name, value in os.environ.items() if not name.startswith(OF_THIS_SUITE)}
     ours = Path(sys.prefix, "bin").resolve()
     environment["PATH"] = os.pathsep.join(one for one in os.get_exec_path() if Path(one).resolve() != ours)
     streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT} | streams
     done = subprocess.run(command, cwd=folder, env=environment, text=True, timeout=3600, **streams)
-    assert done.returncode == 0, done.stdout[-8000:]
+    assert bool(done.returncode) == fails, done.stdout[-8000:]
     return done.stdout
 
 
@@ -73,21 +75,55 @@ def test_make_run_and_make_test_beside_a_busy_process(clone):
             busy.kill()
 
 
-@pytest.mark.parametrize("source", ["clone", "wheel", "git_url"])
-def test_pip_installs_all_that_a_first_run_needs(clone, tmp_path, source):
-    call(tmp_path, sys.executable, "-m", "venv", ".venv")
-    pip, resequencer = tmp_path / ".venv/bin/pip", tmp_path / ".venv/bin/resequencer"
-    requirement = f"git+{clone.as_uri()}" if source == "git_url" else clone
-    if source == "wheel":
-        call(tmp_path, pip, "wheel", "--no-deps", clone)
-        (requirement,) = tmp_path.glob("*.whl")
-    call(tmp_path, pip, "install", requirement)
-    call(tmp_path, pip, "check")
-    shutil.rmtree(clone)
+def new_environment(folder):
+    call(folder, sys.executable, "-m", "venv", ".venv")
+    return folder / ".venv/bin"
 
-    project = tmp_path / "orders"
+
+def first_run(commands, folder):
+    project = folder / "orders"
     (project / "in").mkdir(parents=True)
     (project / "in/monday.csv").write_text(blocks(read("docs/ledger/getting-started.md"), "csv")[0])
-    call(project, resequencer, "init", "in")
+    call(project, commands / "resequencer", "init", "in")
     count_runs()
-    assert "6 arrived: 4 released" in call(project, resequencer, "run")
+    assert "6 arrived: 4 released" in call(project, commands / "resequencer", "run")
+    return project
+
+
+@pytest.mark.parametrize("source", ["wheel", "git_url"])
+def test_pip_installs_all_that_a_first_run_needs(clone, tmp_path, source):
+    commands = new_environment(tmp_path)
+    requirement = f"git+{clone.as_uri()}"
+    if source == "wheel":
+        call(tmp_path, commands / "pip", "wheel", "--no-deps", clone)
+        (requirement,) = tmp_path.glob("*.whl")
+    call(tmp_path, commands / "pip", "install", requirement)
+    call(tmp_path, commands / "pip", "check")
+    shutil.rmtree(clone)
+    project = first_run(commands, tmp_path)
+
+    (project / "in/tuesday.xlsx").write_bytes(workbook([["message_id"], ["a"]]))
+    for command, extra in [("report", "advice"), ("run", "excel")]:
+        (line,) = re.findall(".*is missing.*", call(project, commands / "resequencer", command, fails=True))
+        assert line.endswith(f"Fix: pip install 'resequencer[{extra}]'")
+    call(project, commands / "pip", "install", "resequencer[excel]")
+    assert "1 arrived" in call(project, commands / "resequencer", "run")
+
+    (project / "imports.py").write_text(python_imports())
+    mypy = [sys.executable, "-m", "mypy", "--python-executable", commands / "python", "imports.py"]
+    assert "Success" in call(project, *mypy)
+
+
+def test_the_command_runs_beside_dbt_databricks(clone, tmp_path):
+    commands = new_environment(tmp_path)
+    call(tmp_path, commands / "pip", "install", "dbt-databricks~=1.12.0", clone)
+    call(tmp_path, commands / "pip", "check")
+    first_run(commands, tmp_path)
+
+
+def test_the_manual_installs_dbt_core_1_12(clone, tmp_path):
+    commands = new_environment(tmp_path)
+    (script,) = (one for one in blocks(read("docs/ledger/deployment.md"), "sh") if "1.12" in one)
+    call(clone, "bash", "-ec", f'. "$0"\n{script}', commands / "activate")
+    assert "Version: 1.12." in call(tmp_path, commands / "pip", "show", "dbt-core")
+    first_run(commands, tmp_path)

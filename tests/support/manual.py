@@ -33,3 +33,9 @@ def settings_examples(page: str) -> list[str]:
         text for text in blocks(read(page), "yaml") if not re.search("^packages:|^models:|data_tests:", text)
     ]
     return [*found, *re.findall(r"--vars '(\{.*?\})'", read(page))]
+
+
+def python_imports() -> str:
+    """The lines with which the manual imports from the package."""
+    pages = "".join(map(read, sorted((ROOT / "docs").rglob("*.md"))))
+    return "".join(re.findall(r"^from resequencer\..*\n", pages, re.MULTILINE))

@@ -11,6 +11,7 @@ from importlib import import_module
 from importlib.metadata import version
 
 from resequencer.cli.arguments import CommandError
+from resequencer.extras import missing_extra
 from resequencer.setup.environment import EnvironmentProblemError
 
 COMMANDS = {
@@ -73,6 +74,9 @@ def _run(name: str, arguments: Sequence[str]) -> int:
         return 141
     except (CommandError, EnvironmentProblemError, OSError) as error:
         print(f"resequencer {name}: {error}", file=sys.stderr)
+        return 2
+    except ModuleNotFoundError as error:
+        print(f"resequencer {name}: {missing_extra(error) or error}", file=sys.stderr)
         return 2
     except KeyboardInterrupt:
         return 130

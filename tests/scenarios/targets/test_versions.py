@@ -13,7 +13,7 @@ from tests.support.java import COMPILES_ONCE
 pytestmark = pytest.mark.long(part="versions")
 
 # The bundled adapter needs these.
-LIBRARIES = ("dbt-spark==1.11.0", "filelock", "pyarrow==20.0.0", "pandas<3")
+LIBRARIES = ("dbt-spark==1.11.0", "filelock", "wcmatch", "webencodings", "pyarrow==20.0.0", "pandas<3")
 VERSIONS = [("dbt-core~=1.11.0", "pyspark==4.0.5"), ("dbt-core~=1.12.0", "pyspark==4.2.0")]
 OUTPUTS = {
     "databricks": {"host": "127.0.0.1", "http_path": "/none", "token": "none", "catalog": "main"},

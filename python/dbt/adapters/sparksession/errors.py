@@ -10,6 +10,7 @@ from dbt_common.exceptions import CompilationError, DbtBaseException, DbtRuntime
 from py4j.protocol import Py4JNetworkError
 from pyspark.errors import AnalysisException, PySparkException
 
+from resequencer.extras import missing_extra
 from resequencer.setup.environment import JAVA_REMEDY, java_problem
 
 # Java stack traces, as Spark, Spark Connect and Py4J put them into their messages.
@@ -198,6 +199,8 @@ def as_dbt_error(error: Exception, remote: str | None = None) -> DbtBaseExceptio
     everything = f"{raised}{getattr(raised, '_stackTrace', '')}"
     if "[INVALID_CONNECT_URL]" in everything:
         return invalid_remote()
+    if line := missing_extra(raised):
+        return ConfigurationError(line)
     if _METASTORE_LOCKED in everything:
         return lake_in_use()
     if _DISK_FULL.search(everything) or (not remote and _has_no_room()):

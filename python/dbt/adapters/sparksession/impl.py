@@ -23,7 +23,13 @@ from pyspark.errors import PySparkException
 
 from dbt.adapters.sparksession import landing
 from dbt.adapters.sparksession.connections import SparksessionConnectionManager
-from dbt.adapters.sparksession.errors import ComputationError, ConfigurationError, blaming
+from dbt.adapters.sparksession.errors import (
+    ComputationError,
+    ConfigurationError,
+    as_dbt_error,
+    blaming,
+    dbt_errors,
+)
 from dbt.adapters.sparksession.kafka import KafkaError, Partition, has_client, list_partitions
 from dbt.adapters.sparksession.narrow_writes import REPLACES_PARTITIONS, overwrite_without
 from dbt.adapters.sparksession.python_submissions import SessionPythonJobHelper
@@ -238,7 +244,8 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         self, setting: str, options: Mapping[str, Any], ids: Sequence[tuple[str, int | str]]
     ) -> dict[tuple[str, int | str], Any]:
         """The schemas that a registry has for these ids. Raises ConfigurationError if it does not answer."""
-        from resequencer.schemas import protobuf, registry
+        with dbt_errors():
+            from resequencer.schemas import protobuf, registry
 
         try:
             return registry.schemas_of(options, ids)
@@ -254,6 +261,8 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
 
         try:
             return protobuf.of_file(Path(path))
+        except ModuleNotFoundError as error:
+            raise as_dbt_error(error) from error
         except protobuf.SchemaError as error:
             _stop(f"{setting} cannot be read: {error}. Fix: correct the file or its path.")
 

@@ -18,6 +18,7 @@ from pyspark import cloudpickle
 from dbt.adapters.sparksession.connections import SparksessionCredentials
 from dbt.adapters.sparksession.errors import without_java_stack
 from dbt.adapters.sparksession.session import ship_package, spark_session
+from resequencer.extras import missing_extra
 
 # Frames of dbt and Spark, on the driver and on the workers, say nothing about the model that failed.
 _NOT_THE_MODEL = re.compile(r"/(?:(?:site|dist)-packages|pyspark\.zip)/(?:pyspark|py4j|dbt)/|/dbt/adapters/")
@@ -62,7 +63,8 @@ class SessionPythonJobHelper(PythonJobHelper):  # type: ignore[misc]
             except DbtBaseException:
                 raise
             except Exception as error:
-                raise DbtRuntimeError(f"Python model {self.filename}:\n{_model_traceback(error)}") from error
+                told = missing_extra(error) or f"Python model {self.filename}:\n{_model_traceback(error)}"
+                raise DbtRuntimeError(told) from error
 
 
 @contextmanager
