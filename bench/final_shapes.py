@@ -25,6 +25,8 @@ class _Shape:
     number: str = "id div 100 + 1"
     more: Callable[[int], list[str]] = lambda _: ["rpad(sha2(string(id), 256), 100, '-') as body"]
     order: str = _BY_NUMBER
+    batch_size: int = 4096
+    """The rows that Spark's Parquet reader holds at once."""
 
 
 _SHAPES = {
@@ -37,6 +39,7 @@ _SHAPES = {
         more=lambda _: [
             "array_join(transform(sequence(1, 1563), part -> sha2(id || '-' || part, 256)), '') as body"
         ],
+        batch_size=256,
     ),
     "final-columns": _Shape(
         "{:,} columns in 100,000 rows",
@@ -64,6 +67,7 @@ def tenfold(lake: Lake, chosen: Collection[str]) -> Iterator[Measure]:
     lake.spark.sql("create database if not exists source")
     for row, shape in _SHAPES.items():
         if row in chosen:
+            lake.spark.conf.set("spark.sql.parquet.columnarReaderBatchSize", shape.batch_size)
             name, small = row.replace("-", "_"), shape.size // 10
             _runs(lake, f"{name}_warm", shape, small)
             pair = (
@@ -71,6 +75,7 @@ def tenfold(lake: Lake, chosen: Collection[str]) -> Iterator[Measure]:
                 _runs(lake, f"{name}_small", shape, small),
             )
             yield Measure(row, shape.what.format(shape.size), shape.what.format(small), [pair])
+            lake.spark.conf.unset("spark.sql.parquet.columnarReaderBatchSize")
 
 
 def _runs(lake: Lake, name: str, shape: _Shape, size: int) -> float:
