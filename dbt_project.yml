@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=docs/settings.schema.json
 name: resequencer
-version: "0.8.0"
+version: "0.9.0"
 config-version: 2
 require-dbt-version: [">=1.11.0", "<1.13.0"]
 profile: resequencer
