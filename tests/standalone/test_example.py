@@ -15,7 +15,7 @@ def assert_prints_the_manual_s_tables(output):
 
     states = read("docs/model/state-tables.md")
     for model, page in {
-        "ordered_scans": read("README.md").split("after two loads")[1],
+        "ordered_scans": read("README.md").split("after two runs")[1],
         "ordered_events": read("docs/model/resequence.md").split("rows of order 7")[1],
         "customers": states.split("```sql")[1],
         "customer_history": states.split("takes the same arguments")[1],

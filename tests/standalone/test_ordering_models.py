@@ -38,7 +38,7 @@ def test_the_manual_s_models_and_tests_build(user):
         twice="with own as (select *, 1 as `odd name` from {{ ref('once') }}) "
         + call("resequence", "'own'", **one_sequence),
     )
-    (user.root / "models/tests.yml").write_text(blocks(page, "yaml")[0] + UNIT_TEST)
+    (user.root / "models/tests.yml").write_text(read("tests/support/ordering_tests.yml") + UNIT_TEST)
     assert Counter(one.status for one in user.dbt("build"))["pass"] == 6
 
     shown = (

@@ -120,7 +120,7 @@ def test_the_index_links_to_every_page() -> None:
 def test_every_make_target_exists() -> None:
     defined = set(re.findall(r"^([a-z-]+):", read("Makefile"), re.MULTILINE))
     named = {(str(page), target) for page in files(".md") for target in make_targets(read(page))}
-    assert ("README.md", "setup") in named
+    assert ("README.md", "example") in named
     assert {(page, target) for page, target in named if target not in defined} == set()
 
 

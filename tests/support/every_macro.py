@@ -3,7 +3,7 @@
 import shutil
 
 from tests.support.change_events import debezium
-from tests.support.manual import blocks, read
+from tests.support.manual import read
 from tests.support.user_project import PACKAGE, call
 
 TYPES = {"id": "int", "total": "numeric(12,2)", "body": "text", "seen": "timestamptz", "opens": "time(3)", "tags": "text[]", "photo": "bytea"}  # fmt: skip
@@ -38,4 +38,4 @@ def write_models(root, events, config_of):
     }
     for name, text in models.items():
         (root / f"models/{name}.sql").write_text(text)
-    (root / "models/tests.yml").write_text(blocks(read("docs/model/resequence.md"), "yaml")[0] + STATE_TESTS)
+    (root / "models/tests.yml").write_text(read("tests/support/ordering_tests.yml") + STATE_TESTS)

@@ -50,8 +50,8 @@ EVERY_MODEL: dict[str, Any] = {
 }
 """Settings that enable every model. dbt only compiles with them, on an empty lake."""
 
-INTRODUCTION_ENDS = "\n\n|"
-"""The first table ends the introduction of README.md. Its links would not work on the site."""
+INTRODUCTION_ENDS = "\n\n```"
+"""The first code block ends the introduction of README.md. The links below it would not work on the site."""
 
 STEP = "step"
 """The tag that the page gives to all models that are not public."""

@@ -36,7 +36,7 @@ def land_minute(project: Project, number: int) -> None:
 
 
 @pytest.mark.long(part="histories")
-def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
+def test_merging_the_ledgers_files_changes_no_row(new_project: Callable[[], Project]) -> None:
     tidied, plain = new_project(), new_project()
     plain.landing = tidied.landing
     tidied.excluded = plain.excluded = []
@@ -72,7 +72,7 @@ def test_merged_files_hold_the_same(new_project: Callable[[], Project]) -> None:
 
 
 @pytest.mark.long(part="histories")
-def test_what_is_older_than_retain_is_forgotten(project: Project) -> None:
+def test_rows_older_than_retain_are_deleted(project: Project) -> None:
     settings = {"rulesets": RULESETS, "tidy_every": 2, "keep_versions": "0s", "retain": "1m"}
     for number in range(6):
         land_minute(project, number)

@@ -20,7 +20,10 @@ JARS = {
     ("3.5.5", "iceberg"): ["org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.10.0"],
     ("4.3.0", "delta"): [
         "io.delta:delta-spark_4.3_2.13:4.5.0",
-        *(f"io.delta:delta-{part}:4.5.0" for part in ("storage", "kernel-api", "kernel-defaults", "kernel-unitycatalog")),
+        *(
+            f"io.delta:delta-{part}:4.5.0"
+            for part in ("storage", "kernel-api", "kernel-defaults", "kernel-unitycatalog")
+        ),
     ],
 }
 ADAPTERS = {"databricks": "dbt-databricks~=1.12.0", "fabricspark": "dbt-fabricspark~=1.13.10"}
