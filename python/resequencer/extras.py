@@ -5,8 +5,11 @@ from __future__ import annotations
 import re
 
 EXTRA_OF_MODULE = {
+    "authlib": "kafka",
+    "cachetools": "kafka",
     "confluent_kafka": "kafka",
     "grpc_tools": "kafka",
+    "httpx2": "kafka",
     "openpyxl": "excel",
     "matplotlib": "advice",
     "scipy": "advice",

@@ -6,15 +6,17 @@ import os
 import re
 from pathlib import Path
 
-from bracex import expand
 from wcmatch.fnmatch import CASE, DOTMATCH, fnmatch
 
-_ONE_CHOICE = re.compile(r"(?<!\\)\{([^{},]*)\}")
+_BRACES = re.compile(r"(?<!\\)\{((?:[^{}\\]|\\.)*)\}")
 
 
 def choices_of(pattern: str) -> list[str]:
-    """The globs without braces that together match what a Hadoop glob matches. Hadoop reads `{a}` as `a`."""
-    return expand(_ONE_CHOICE.sub(r"\1", pattern), keep_escapes=True, limit=0)
+    """The globs without braces that together match a Hadoop glob. wcmatch would not read `{a}` as `a`."""
+    if not (braces := _BRACES.search(pattern)):
+        return [pattern]
+    before, after = pattern[: braces.start()], pattern[braces.end() :]
+    return [one for choice in re.split(r"(?<!\\),", braces[1]) for one in choices_of(before + choice + after)]
 
 
 def matches(name: str, glob: str) -> bool:

@@ -112,8 +112,8 @@ def test_damage_gives_a_failure_and_never_an_error(name):
     for _ in range(100 * TIMES):
         data = damaged(packed, draw)
         found = read(data, name)
-        # These two containers of Snappy have no checksum. A file that gives no record causes a warning.
-        if found and not name.endswith(".snappy"):
+        # Tar and two containers of Snappy have no checksum of their data. A file without a record causes a warning.
+        if found and not name.endswith((".snappy", ".tar")):
             assert found == ROWS or any(isinstance(one, str) for one in found)
 
 

@@ -1,10 +1,10 @@
 """Files that grow, are replaced or are touched, and which files SQL reads."""
 
-import bz2
 import gzip
 
 import pytest
 from tests.reading.files import fields_of, file_of, settings_of, taken
+from tests.support.packing import PACKERS
 
 from resequencer.reading.content import File, StorageError
 from resequencer.reading.survey import planned_records, survey
@@ -48,11 +48,11 @@ def test_a_gzip_file_that_gets_another_member():
 
 
 def test_a_file_that_was_unreadable_for_a_while_gives_no_record_twice():
-    one, two = bz2.compress(A.encode()), bz2.compress(B.encode())
-    first, _ = taken(one, JSON, name="a.bz2")
-    half, (failure,) = taken(one + two[:20], JSON, first.state, name="a.bz2")
+    one, two = map(PACKERS["a.zst"], [b"message_id,body\n1,a\n2,b", b"\n3,c\n"])
+    first, _ = taken(one, CSV)
+    half, (failure,) = taken(one + two[:9], CSV, first.state)
     assert "truncated" in failure.fault
-    assert bodies(taken(one + two, JSON, half.state, name="a.bz2")[1]) == ["b"]
+    assert bodies(taken(one + two, CSV, half.state)[1]) == ["c"]
 
 
 def test_a_touched_file_is_not_read_and_a_replaced_one_is():

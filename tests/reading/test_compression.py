@@ -49,6 +49,11 @@ def test_large_and_padded_members_are_whole(pack, padding):
     assert read(pack(TEXT * 40) + bytes(padding) + pack(b"") + pack(TEXT)) == (LINES * 41, [])
 
 
+@pytest.mark.parametrize("pack", [GZIP, bz2.compress, PACKERS["a.zst"]])
+def test_an_empty_member_between_small_ones(pack):
+    assert read(pack(b"a\n") + pack(b"") + pack(b"b\n")) == (["a", "b"], [])
+
+
 def test_zeros_in_place_of_the_end_invent_no_record():
     packed = GZIP(TEXT)
     assert not any(read(packed[:cut].ljust(len(packed), b"\0"))[0] for cut in range(100, len(packed) - 8, 20))

@@ -182,9 +182,15 @@ def test_a_byte_order_mark_overrides_the_option(encoding):
         ("utf-16-be", "utf-16"),
     ],
 )
-def test_a_wide_encoding_that_is_not_read_is_named(format, encoding, option):
-    (failure,) = read(f"{A}\n{B}\n".encode(encoding), format, {"encoding": option})
+@pytest.mark.parametrize("start", [A, "Привет", "😀注文"])
+def test_a_wide_encoding_that_is_not_read_is_named(format, encoding, option, start):
+    (failure,) = read(f"{start}\n{B}\n".encode(encoding), format, {"encoding": option})
     assert "UTF-32, or UTF-16 without a byte order mark" in failure.fault
+
+
+def test_zeros_that_a_crash_left_fail_only_their_line():
+    found = fields_of(read(f"\0\0{A}\n\0\0\0\0\n{B}\n", "json"))
+    assert [isinstance(one, str) for one in found] == [True, True, False]
 
 
 @pytest.mark.parametrize("format", ["json", "text"])

@@ -22,7 +22,7 @@ from resequencer.reading.limits import MAX_DIGITS, MAX_TEXT_SIZE, is_within_limi
 from resequencer.reading.model import Settings, other_spellings, plain_name
 
 _BLOCK_SIZE = 1 << 20
-_CODECS = {".gz": "gzip", ".bz2": "bz2"}
+_CODECS = {".gz": "gzip", ".bz2": "bzip2"}
 _PACKED = (*_CODECS, ".gzip", ".snappy", ".zst", ".zstd")
 _BOM = "\ufeff".encode()
 _ENVELOPES = re.compile(rb"[}\]][ \t]*[{\[]")

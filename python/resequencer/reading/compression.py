@@ -5,6 +5,7 @@ A checksum follows its data. So a reader first measures the intact part, and the
 
 from __future__ import annotations
 
+import bz2
 import gzip
 import re
 import zlib
@@ -17,10 +18,10 @@ import pyarrow as pa
 from resequencer.reading.snappy import FRAMED, OF_JAVA, snappy_blocks
 
 CHUNK_SIZE = 1 << 16
-DAMAGE = (EOFError, OSError, zlib.error)
+DAMAGE = (EOFError, OSError, zlib.error, pa.ArrowException)
 _MAGIC = {
     "gzip": re.compile(rb"\x1f(?:\x8b|\Z)"),
-    "bz2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)"),
+    "bzip2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)"),
     "zstd": re.compile(rb"\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18"),
     "Snappy": re.compile(FRAMED + b"|" + OF_JAVA),
 }
@@ -39,8 +40,21 @@ def unpack(compression: str, stream: IO[bytes]) -> Iterator[bytes]:
         return snappy_blocks(stream)
     if compression == "gzip":
         return iter(partial(gzip.GzipFile(fileobj=stream).read1, CHUNK_SIZE), b"")
-    # Python's readers of bzip2 and zstd, which xopen uses too, end in silence at a damaged later stream.
-    return iter(partial(pa.CompressedInputStream(stream, compression).read, CHUNK_SIZE), b"")
+    if compression == "zstd":
+        return iter(partial(pa.CompressedInputStream(stream, compression).read, CHUNK_SIZE), b"")
+    return _bzip2_streams(stream)
+
+
+def _bzip2_streams(stream: IO[bytes]) -> Iterator[bytes]:
+    """`bz2.open` ends in silence at a damaged later stream, and Arrow fails at an empty one."""
+    data = b""
+    while data := data or stream.read(CHUNK_SIZE):
+        member = bz2.BZ2Decompressor()
+        while not member.eof:
+            if member.needs_input and not (data := data or stream.read(CHUNK_SIZE)):
+                raise EOFError
+            yield member.decompress(data, CHUNK_SIZE)
+            data = member.unused_data
 
 
 def measure(compression: str, unpacked: Iterator[bytes], tail: bytes, limit: int) -> tuple[int, str | None]:

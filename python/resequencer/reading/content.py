@@ -34,6 +34,8 @@ _NO_TEXT = {
     b"Obj\x01": "an Avro file. Fix: set format: avro",
 }
 _WIDE = "it is UTF-32, or UTF-16 without a byte order mark. Fix: save it as UTF-8"
+# Such a text has zeros between its first characters, or beside its first line end.
+_LOOKS_WIDE = re.compile(r"(?:[^\0]\0){2}|(?:\0[^\0]){2}|[^\n]*(?:\0\n|\n\0(?!\0{3}))")
 
 
 class StorageError(Exception):
@@ -138,7 +140,7 @@ def text_of(chunks: Iterator[bytes], settings: Settings, ending: str = "") -> It
         first = next(texts, "")
     except UnicodeError as error:
         raise BrokenFileError(_WIDE) from error
-    if first[:4].count("\0") in (2, 3):
+    if _LOOKS_WIDE.match(first):
         raise BrokenFileError(_WIDE)
     yield from filter(None, chain([first], texts))
 

@@ -54,7 +54,7 @@ def find_obstacles(folder: str, pattern: str) -> Obstacles:
     # Hadoop also lists the folders that the first parts of a glob match.
     pattern = pattern.rstrip("/") or "*"
     starts = {one[: slash.start()] for one in choices_of(pattern) for slash in re.finditer("/", one)}
-    on_the_way = glob([f"{start}/" for start in starts], root_dir=folder)
+    on_the_way = glob([f"{start}/" for start in starts], root_dir=folder, limit=0)
     closed = tuple(
         name for name in sorted(on_the_way) if not os.access(f"{folder}/{name[:-1]}", os.R_OK | os.X_OK)
     )
@@ -69,7 +69,7 @@ def find_obstacles(folder: str, pattern: str) -> Obstacles:
 
 
 def _matches(folder: str, pattern: str) -> list[str]:
-    return sorted(glob(choices_of(pattern), root_dir=folder))
+    return sorted(glob(choices_of(pattern), root_dir=folder, limit=0))
 
 
 def _escaped(name: str, depth: int) -> str:

@@ -267,9 +267,12 @@ def _plan(file: File, settings: Settings, state: State, before: State | None, ma
             waits = ends_its_lines and not tally.is_open_faulty and settings.format != "json"
     stop = max(ready, tally.known) if waits else total
     taken_open = tally.open_records[: stop - tally.finished]
-    # A broken file may give fewer records than it gave. Those must not be loaded again once it is whole.
-    count = max(tally.finished, before.count if before and tally.broken else 0)
-    state = replace(state, count=count, open_records=taken_open, waits=waits, ends_its_lines=ends_its_lines)
+    state = replace(
+        state, count=tally.finished, open_records=taken_open, waits=waits, ends_its_lines=ends_its_lines
+    )
+    if before and tally.broken and total <= tally.known:
+        # A broken file may give fewer records than it gave. Those must not be loaded again once it is whole.
+        state = replace(state, count=before.count, open_records=before.open_records)
     reader: Literal["python", "nobody"] = "python" if stop > tally.known or tally.broken else "nobody"
     if len(tally.members) <= _MEMBERS_NAMED and not settings.splits:
         state = replace(state, members=[{"place": at, "name": name} for name, at in tally.members.items()])

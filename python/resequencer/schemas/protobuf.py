@@ -6,6 +6,7 @@ import subprocess
 import sys
 from base64 import b64decode
 from collections.abc import Iterable, Iterator, Mapping
+from importlib import import_module
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -51,6 +52,7 @@ def of_registry(texts: Mapping[str, str], main: str) -> dict[str, Any]:
 
 
 def _compiled(folder: Path, name: str, above: Iterable[Path] = ()) -> Any:
+    import_module("grpc_tools")  # Its absence must not look like a fault of the schema.
     with TemporaryDirectory(prefix="resequencer-") as work:
         known, result = Path(work, "known"), Path(work, "result")
         known.write_bytes(FileDescriptorSet(file=_well_known().values()).SerializeToString())
@@ -73,7 +75,6 @@ def _compiled(folder: Path, name: str, above: Iterable[Path] = ()) -> Any:
 
 def _well_known() -> dict[str, Any]:
     """The files that a schema may import without a reference."""
-    from importlib import import_module
     from pkgutil import iter_modules
 
     confluent, files = "confluent_kafka.schema_registry.confluent", {}

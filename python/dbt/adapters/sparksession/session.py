@@ -60,7 +60,6 @@ _session: SparkSession | None = None
 # The settings that this dbt command has given to the session.
 _given: Mapping[str, str] | None = None
 _shipped: WeakSet[SparkSession] = WeakSet()
-# Spark's workers fetch archives from this folder for as long as the session lives.
 
 
 def spark_session(parameters: Mapping[str, str]) -> SparkSession:
