@@ -1,7 +1,7 @@
 models:
   - name: int_resequencer__attempts
     description: >
-      The delivery attempts of released messages. One row is one settled attempt (disposition attempt), one attempt without an
+      The delivery attempts of released messages. One row is one finished attempt (disposition attempt), one attempt without an
       outcome yet (flight), or one message that was given up (dead_letter). As in the ledger, order_group, intake and place identify
       the message.
     config:

@@ -1,7 +1,7 @@
 models:
   - name: int_resequencer__stand_in_attempts
     description: >
-      The delivery attempts of stand-ins. One row is one settled attempt (disposition attempt), or one without an outcome yet
+      The delivery attempts of stand-ins. One row is one finished attempt (disposition attempt), or one without an outcome yet
       (flight). A run does not wait for stand-ins and stores their outcomes as rejected, so the attempts are derived from those
       rows. The model is empty without stand-ins or without resequencer__deliveries.
     config:

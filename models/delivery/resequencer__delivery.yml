@@ -77,7 +77,7 @@ models:
       - name: settled_at
         data_type: timestamp
         description: >
-          When the message was first delivered or given up. Null until then. A parked message is settled only when it is delivered.
+          When the message was first delivered or given up. Null until then. A parked message is finished only when it is delivered.
       - name: release_position
         data_type: bigint
         description: "{{ doc('resequencer__release_position') }}"

@@ -18,13 +18,13 @@ models:
       - name: waits_for
         description: >
           deliveries: all earlier messages of the sequence must be delivered or given up first. failures: it waits only if an earlier
-          delivery has failed. Null: it neither waits nor blocks (a resend of a settled message).
+          delivery has failed. Null: it neither waits nor blocks (a resend of a finished message).
       - name: failure_stops
         description: Whether a failure of this attempt blocks later messages.
       - name: is_failed
         description: Whether it has failed, and blocks later messages until it is delivered.
       - name: outcome
-        description: For a held message, an outcome that has already been reported. It takes effect once the earlier messages are settled.
+        description: For a held message, an outcome that has already been reported. It takes effect once the earlier messages are finished.
       - name: ruleset
         description: "{{ doc('resequencer__ruleset__of_message') }}"
       - name: order_group

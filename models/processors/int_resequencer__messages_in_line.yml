@@ -17,13 +17,13 @@ models:
       - name: waits_for
         description: >
           deliveries: all earlier messages of the sequence must be delivered or given up first. failures: it waits only if an earlier
-          delivery has failed. Null: it neither waits nor blocks (a resend of a settled message).
+          delivery has failed. Null: it neither waits nor blocks (a resend of a finished message).
       - name: failure_stops
         description: Whether a failure of this attempt blocks later messages.
       - name: is_failed
         description: Whether it has failed, and blocks later messages until it is delivered.
       - name: outcome
-        description: For a held message, an outcome that has already been reported. It takes effect once the earlier messages are settled.
+        description: For a held message, an outcome that has already been reported. It takes effect once the earlier messages are finished.
       - name: ruleset
         description: "{{ doc('resequencer__ruleset__of_message') }}"
       - name: order_group
@@ -51,7 +51,7 @@ unit_tests:
     config: &only_here {enabled: "{{ project_name == 'resequencer' and var('resequencer__subscriptions') is none }}"}
     description: >
       This is batch 7. first is in flight, and second and third are held behind it. third already has an outcome. failed blocks its sequence
-      until a retry is requested, and resumed blocks until attempt 2 is delivered. again is a resend of a settled message. ended is in
+      until a retry is requested, and resumed blocks until attempt 2 is delivered. again is a resend of a finished message. ended is in
       flight but blocks nothing. at_once waits only for failures. A failure of its first attempt blocks, because a second attempt remains.
       gone was settled in batch 6.
     overrides:

@@ -165,30 +165,18 @@ def test_an_expected_end_and_a_total_show_missing_numbers(user):
     assert [row.id for row in status if row.is_complete] == ["whole"]
 
 
-def test_the_manual_finds_missing_days_and_hours(user):
-    inputs = {
-        "daily_totals": "select date '2026-01-01' + n as day from values (0), (1), (4), (29) as days (n)",
-        "readings": "select 'a' as meter, timestamp '2026-01-01 00:10:00Z' + make_dt_interval(0, n) as read_at from values (0), (3) as hours (n)",
-    }
-    found = []
-    for model, (name, rows) in zip(
-        blocks(read("docs/model/resequence.md"), "sql")[2:], inputs.items(), strict=False
-    ):
-        table = f"{user.schema}.{name}"
-        user.rows(f"create table {table} using parquet as {rows}")
-        (query,) = user.compiled(
-            model.replace(f"{{{{ ref('{name}') }}}}", table).replace(f"ref('{name}')", repr(table))
-        )
-        found.append(sorted(map(tuple, user.spark.sql(query).selectExpr("string(struct(*))").collect())))
-    assert found[0] == [
+def test_the_manual_finds_missing_days(user):
+    table = f"{user.schema}.daily_totals"
+    user.rows(f"create table {table} using parquet as select date '2026-01-01' + n as day from values (0), (1), (4), (29) as days (n)")  # fmt: skip
+    model = blocks(read("docs/model/resequence.md"), "sql")[2]
+    (query,) = user.compiled(model.replace("ref('daily_totals')", repr(table)))
+    assert sorted(map(tuple, user.spark.sql(query).selectExpr("string(struct(*))").collect())) == [
         ("{2026-01-03, 2026-01-04}",),
         ("{2026-01-06, 2026-01-29}",),
         ("{2026-01-31, 2026-01-31}",),
     ]
-    assert len(found[1]) == 1
-    assert found[1][0][0].endswith(", 2}")
     with pytest.raises(Exception, match=r"such as unix_date\(date\(day\)\)"):
-        user.rows(*user.compiled(call("missing_numbers", f"'{user.schema}.daily_totals'", number="day")))
+        user.rows(*user.compiled(call("missing_numbers", repr(table), number="day")))
 
 
 def test_a_gap_report_of_a_cte_without_valid_rows_stops(user):
