@@ -112,9 +112,18 @@ def test_damage_gives_a_failure_and_never_an_error(name):
     for _ in range(100 * TIMES):
         data = damaged(packed, draw)
         found = read(data, name)
-        # Tar and two containers of Snappy have no checksum of their data. A file without a record causes a warning.
-        if found and not name.endswith((".snappy", ".tar")):
+        # Tar, and Hadoop's and Java's containers, have no checksum of their data. A file without a record causes a warning.
+        if found and not name.endswith((".snappy", "hadoop.lz4", ".tar")):
             assert found == ROWS or any(isinstance(one, str) for one in found)
+
+
+@pytest.mark.parametrize("name", ["hadoop.snappy", "hadoop.lz4", "framed.lz4", "a.zst"])
+def test_no_cut_goes_unnoticed(name):
+    packed = PACKERS[name](CSV.encode())
+    for cut in range(4, len(packed), 7):
+        *records, fault = read(packed[:cut], name)
+        assert records == ROWS[: len(records)]
+        assert "truncated" in fault
 
 
 def test_a_row_with_one_more_separator_than_the_others_fails():

@@ -49,7 +49,7 @@ def test_large_and_padded_members_are_whole(pack, padding):
     assert read(pack(TEXT * 40) + bytes(padding) + pack(b"") + pack(TEXT)) == (LINES * 41, [])
 
 
-@pytest.mark.parametrize("pack", [GZIP, bz2.compress, PACKERS["a.zst"]])
+@pytest.mark.parametrize("pack", [GZIP, bz2.compress, PACKERS["a.zst"], PACKERS["framed.lz4"]])
 def test_an_empty_member_between_small_ones(pack):
     assert read(pack(b"a\n") + pack(b"") + pack(b"b\n")) == (["a", "b"], [])
 

@@ -4,9 +4,10 @@ import gzip
 import io
 import tarfile
 import zipfile
+from functools import partial
 
 import zstandard
-from cramjam import snappy
+from cramjam import lz4, snappy
 from openpyxl import Workbook
 
 
@@ -36,8 +37,8 @@ def workbook(rows):
     return packed.getvalue()
 
 
-def sized_blocks(data):
-    blocks = [bytes(snappy.compress_raw(data[at : at + 700])) for at in range(0, len(data), 700)]
+def sized_blocks(data, compress=snappy.compress_raw):
+    blocks = [bytes(compress(data[at : at + 700])) for at in range(0, len(data), 700)]
     return b"".join(len(block).to_bytes(4) + block for block in blocks)
 
 
@@ -45,6 +46,10 @@ PACKERS = {
     "a.zst": zstandard.ZstdCompressor(write_checksum=True).compress,
     "framed": lambda data: bytes(snappy.compress(data)),
     "hadoop.snappy": lambda data: len(data).to_bytes(4) + sized_blocks(data),
+    "hadoop.lz4": lambda data: (
+        len(data).to_bytes(4) + sized_blocks(data, partial(lz4.compress_block, store_size=False))
+    ),
+    "framed.lz4": lambda data: bytes(lz4.compress(data)),
     "java.snappy": lambda data: b"\x82SNAPPY\0\0\0\0\1\0\0\0\1" + sized_blocks(data),
     "a.zip": lambda data: zipped({"in/": b"", "in/a": data, "__MACOSX/in/._a": b"\0\5"}),
     "a.tar": lambda data: tarred({"./a": data}),

@@ -54,7 +54,7 @@ def format_of(files: Sequence[File], options: Mapping[str, str]) -> str:
 def _format(file: File, options: Mapping[str, str]) -> str | None:
     if binary := _MAGIC.get(file.head()[:4]):
         return binary
-    if file.path.suffix in (".deflate", ".lz4"):
+    if file.path.suffix == ".deflate":
         raise BrokenFileError("only Spark reads its compression. Call init on an unpacked sample")
     starts = ((member, next(chunks, "")) for member, chunks in texts_of(file, Settings("text", options)))
     member, text = next(starts, ("", ""))

@@ -15,7 +15,7 @@ from typing import IO
 
 import pyarrow as pa
 
-from resequencer.reading.snappy import FRAMED, OF_JAVA, snappy_blocks
+from resequencer.reading.blocks import FRAMED, OF_JAVA, blocks_of
 
 CHUNK_SIZE = 1 << 16
 DAMAGE = (EOFError, OSError, zlib.error, pa.ArrowException)
@@ -23,6 +23,7 @@ _MAGIC = {
     "gzip": re.compile(rb"\x1f(?:\x8b|\Z)"),
     "bzip2": re.compile(rb"BZh[1-9](?:1AY&SY|\x17rE8P)"),
     "zstd": re.compile(rb"\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18"),
+    "LZ4_frame": re.compile(rb"\x04\x22\x4d\x18"),
     "Snappy": re.compile(FRAMED + b"|" + OF_JAVA),
 }
 
@@ -30,17 +31,17 @@ _MAGIC = {
 def compression_in(head: bytes, ending: str = "") -> str | None:
     """Return the name of a compression or None, by the first bytes and the ending of the file's name."""
     # Hadoop's container has no signature.
-    by_name = "Snappy" if ending.lower().endswith("snappy") else None
+    by_name = "Snappy" if ending.lower().endswith("snappy") else "LZ4" if ending.lower() == ".lz4" else None
     return next((name for name, magic in _MAGIC.items() if magic.match(head)), by_name)
 
 
 def unpack(compression: str, stream: IO[bytes]) -> Iterator[bytes]:
     """Yield the unpacked bytes. Damaged data raises an error of `DAMAGE`."""
-    if compression == "Snappy":
-        return snappy_blocks(stream)
+    if compression in ("Snappy", "LZ4"):
+        return blocks_of(stream, is_lz4=compression == "LZ4")
     if compression == "gzip":
         return iter(partial(gzip.GzipFile(fileobj=stream).read1, CHUNK_SIZE), b"")
-    if compression == "zstd":
+    if compression in ("zstd", "LZ4_frame"):
         return iter(partial(pa.CompressedInputStream(stream, compression).read, CHUNK_SIZE), b"")
     return _bzip2_streams(stream)
 

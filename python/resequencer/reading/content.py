@@ -23,9 +23,7 @@ from resequencer.reading.streams import stream_of
 
 UNDECODED = re.compile("[\ud800-\udfff]")
 """Stands in a text for a byte that its encoding does not have."""
-FRAMED_LZ4 = b"\x04\x22\x4d\x18"
 _NO_TEXT = {
-    FRAMED_LZ4: "compressed with framed LZ4. Fix: compress it with gzip",
     b"PK\x03\x04": "a zip archive or workbook inside an archive or compression. Fix: land it on its own",
     b"\xd0\xcf\x11\xe0": "an old or encrypted Excel or Office file. Fix: save it as CSV",
     b"\xfd7zXZ\0": "compressed with xz. Fix: compress it with gzip",

@@ -15,7 +15,7 @@ from typing import Literal
 from resequencer.reading import columnar
 from resequencer.reading.archives import Skipped, is_archive, texts_of
 from resequencer.reading.clean import clean_count
-from resequencer.reading.content import FRAMED_LZ4, BrokenFileError, File, StorageError, text_of, unpacked
+from resequencer.reading.content import BrokenFileError, File, StorageError, text_of, unpacked
 from resequencer.reading.csv_records import layout_and_lines
 from resequencer.reading.csv_rows import NO_CLOSING_QUOTE
 from resequencer.reading.fix_records import last_unframed
@@ -26,7 +26,6 @@ _SETTLE_SECONDS = 2
 _FRAMING = 2
 """Raise it when the HL7 or FIX reader finds another number of records in some file."""
 _SPARK_PART = re.compile(r"part-\d{5}-(?:tid-\d+-)?[0-9a-f]{8}-")
-_CODECS_OF_SPARK = (".deflate", ".lz4")
 _MEMBERS_NAMED = 1000
 _RECORDS_SEARCHED_FOR_TIME = 10
 
@@ -146,10 +145,9 @@ def _is_text(file: File, settings: Settings) -> bool:
     """Whether the Python readers know the format, the compression and the line ends."""
     has_usual_lines = settings.options.get("linesep", "\n") in ("\n", "\r\n", "\r")
     is_known = settings.format == "text" or (settings.format in ("json", "csv") and has_usual_lines)
-    # Hadoop's codec finds no data in framed LZ4, and reports no error.
-    is_for_spark = file.path.suffix.lower() in _CODECS_OF_SPARK and not file.head().startswith(FRAMED_LZ4)
+    is_for_spark = file.path.suffix.lower() == ".deflate"
     is_for_python = settings.format in ("json", "csv") and (
-        file.compression in ("zstd", "Snappy") or is_archive(file)
+        file.compression not in (None, "gzip", "bzip2") or is_archive(file)
     )
     return is_for_python or settings.format in PROTOCOLS or (is_known and not is_for_spark)
 

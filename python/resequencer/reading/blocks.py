@@ -1,4 +1,4 @@
-"""Unpacks Snappy's framed format, and Hadoop's and snappy-java's, which no library reads in full."""
+"""Unpacks the containers of Snappy and of Hadoop's LZ4. Hadoop takes a truncated one for whole."""
 
 from __future__ import annotations
 
@@ -9,15 +9,19 @@ FRAMED, OF_JAVA = b"\xff\x06\0\0sNaPpY", b"\x82SNAPPY\0"
 _LARGEST_BLOCK = 1 << 27
 
 
-def snappy_blocks(stream: IO[bytes]) -> Iterator[bytes]:
+def blocks_of(stream: IO[bytes], is_lz4: bool) -> Iterator[bytes]:
     """Yield the unpacked blocks. Raises EOFError if the data is truncated, and OSError if it is corrupt."""
-    from cramjam import DecompressionError, snappy
+    from cramjam import DecompressionError, lz4, snappy
 
     container = b""
 
-    def block(size: int) -> bytes:
+    def block(size: int, most: int = _LARGEST_BLOCK) -> bytes:
         packed = _exactly(stream, size)
-        if not packed or snappy.decompress_raw_len(packed) > _LARGEST_BLOCK:
+        if is_lz4:
+            # No byte of LZ4 stands for more than 255.
+            room = bytearray(min(most, 255 * size))
+            return bytes(room[: lz4.decompress_block_into(packed, room, len(room))])
+        if not packed or snappy.decompress_raw_len(packed) > most:
             raise OSError("a block has a wrong size")
         return bytes(snappy.decompress_raw(packed))
 
@@ -37,10 +41,8 @@ def snappy_blocks(stream: IO[bytes]) -> Iterator[bytes]:
                 yield block(size)
             else:
                 while size:
-                    piece = block(int.from_bytes(_exactly(stream, 4)))
+                    piece = block(int.from_bytes(_exactly(stream, 4)), min(size, _LARGEST_BLOCK))
                     size -= len(piece)
-                    if size < 0:
-                        raise OSError("a block is longer than stated")
                     yield piece
     except DecompressionError as error:
         raise OSError(str(error)) from error
