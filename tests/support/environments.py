@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 def environment_with(*requirements):
-    """Returns the environment's bin folder. If it includes pyspark 4, Delta's jars are installed too."""
+    """Returns the environment's bin folder. With a pyspark that the ledger supports, Delta's jars are installed too."""
     folder = ROOT / "target/environments" / sha256(" ".join(requirements).encode()).hexdigest()[:12]
     folder.parent.mkdir(parents=True, exist_ok=True)
     uv, python = Path(sys.executable).with_name("uv"), folder / "bin/python"
@@ -23,7 +23,7 @@ def environment_with(*requirements):
             (folder / "excluded.txt").write_text("dbt-core-experimental-parser")
             install = [uv, "pip", "install", "-q", "--python", python, "--excludes", folder / "excluded.txt"]
             subprocess.run([*install, *requirements], check=True)
-            if any(one.startswith("pyspark==4") for one in requirements):
+            if any(one.startswith(("pyspark==4.0", "pyspark==4.1", "pyspark==4.2")) for one in requirements):
                 ours = {**os.environ, "PYTHONPATH": str(ROOT / "python")}
                 subprocess.run([python, "-m", "resequencer.setup.environment", "jars"], env=ours, check=True)
             (folder / "ready").touch()

@@ -18,13 +18,7 @@ from resequencer.setup.maven import download
 JARS = {
     ("3.5.5", "delta"): ["io.delta:delta-spark_2.12:3.3.2", "io.delta:delta-storage:3.3.2"],
     ("3.5.5", "iceberg"): ["org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.10.0"],
-    ("4.3.0", "delta"): [
-        "io.delta:delta-spark_4.3_2.13:4.5.0",
-        *(
-            f"io.delta:delta-{part}:4.5.0"
-            for part in ("storage", "kernel-api", "kernel-defaults", "kernel-unitycatalog")
-        ),
-    ],
+    ("4.3.0", "delta"): ["io.delta:delta-spark_4.3_2.13:4.5.0"],
 }
 ADAPTERS = {"databricks": "dbt-databricks~=1.12.0", "fabricspark": "dbt-fabricspark~=1.13.10"}
 # Later versions have no wheel, and their build downloads a binary.
@@ -64,8 +58,9 @@ def test_the_macros_run_on_stock_dbt_spark(tmp_path, version, file_format):
         "dbt-core~=1.11.0", "dbt-spark==1.11.0", f"pyspark=={version}", "filelock", "pytest"
     )
     (ivy,) = commands.parent.glob("lib/*/site-packages/pyspark/jars/ivy-*.jar")
-    if coordinates := JARS[version, file_format]:
-        download(shutil.which("java"), ivy, coordinates, tmp_path, transitive=False, settings=None)
+    # Delta 4 has many dependencies. Spark's own jars come first on the class path.
+    is_transitive = version.startswith("4")
+    download(shutil.which("java"), ivy, JARS[version, file_format], tmp_path, is_transitive, settings=None)
     # These tests create and merge tables. Iceberg's catalog has no views.
     selection = [
         "tests/standalone",
