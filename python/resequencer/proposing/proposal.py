@@ -113,7 +113,7 @@ def _sampled(listing: Listing, scheme: str, path: Path, format: str | None) -> t
     size = f"{_counted(len(sample.records), 'record')} from {_counted(len(files), 'file')}"
     say(f"The format is {format}, and the sample has {size}.")
     if sample.faults:
-        say(f"{_counted(len(sample.faults), 'record')} could not be read ({sample.faults[0]}).")
+        say(f"{len(sample.faults):,} of the records or whole files could not be read ({sample.faults[0]}).")
     return proposal, sample
 
 

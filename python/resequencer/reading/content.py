@@ -127,7 +127,9 @@ def text_of(chunks: Iterator[bytes], settings: Settings, ending: str = "") -> It
     while len(head) < 16 and (more := next(chunks, None)):
         head += more
     if compression_in(head, ending):
-        raise BrokenFileError("it is compressed inside an archive or compression. Fix: pack it only once")
+        raise BrokenFileError(
+            "its text is compressed inside an archive or compression. Fix: pack it only once"
+        )
     for magic, what in _NO_TEXT.items():
         if head.startswith(magic):
             raise BrokenFileError(f"it is {what}")

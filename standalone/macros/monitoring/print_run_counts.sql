@@ -79,7 +79,7 @@
         name ~ ': ' ~ rows_wait ~ ' only for a newer arrival, which moves the clock.',
         'An arrival time that was in the future does not move it. A time without a zone counts as UTC.'
         if due | selectattr('reason', 'eq', 'after_clock') | list,
-        'If the input is quiet, max_lag ends the wait after ' ~ arguments.max_lag ~ '.' if arguments.max_lag is not none
+        'If the input is quiet, max_lag ends the wait ' ~ arguments.max_lag ~ ' after the bake time.' if arguments.max_lag is not none
         else "If the input can fall quiet, give a max_lag above your loader's longest delay, such as max_lag='2h'.",
     ] -%}
     {%- do return([sentences | select | join(' ')]) -%}
