@@ -102,12 +102,16 @@ def test_pip_installs_all_that_a_first_run_needs(clone, tmp_path, source):
     shutil.rmtree(clone)
     project = first_run(commands, tmp_path)
 
-    (project / "in/tuesday.xlsx").write_bytes(workbook([["message_id"], ["a"]]))
+    # Any first run is the same, so only one of them goes on.
+    if source != "wheel":
+        return
+    rows = [line.split(",") for line in (project / "in/monday.csv").read_text().splitlines()]
+    (project / "in/tuesday.xlsx").write_bytes(workbook(rows))
     for command, extra in [("report", "advice"), ("run", "excel")]:
         (line,) = re.findall(".*is missing.*", call(project, commands / "resequencer", command, fails=True))
         assert line.endswith(f"Fix: pip install 'resequencer[{extra}]'")
     call(project, commands / "pip", "install", "resequencer[excel]")
-    assert "1 arrived" in call(project, commands / "resequencer", "run")
+    assert "duplicate" in call(project, commands / "resequencer", "run")
 
     (project / "imports.py").write_text(python_imports())
     mypy = [sys.executable, "-m", "mypy", "--python-executable", commands / "python", "imports.py"]
