@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
-from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, BinaryIO
@@ -22,10 +20,9 @@ class _Object(File):
 
     storage: Any = field(default=None, compare=False)
 
-    @contextmanager
-    def opened(self) -> Iterator[BinaryIO]:
-        with self.storage.open_input_file(str(self.path)[1:]) as stream:
-            yield stream
+    def opened(self) -> BinaryIO:
+        stream: BinaryIO = self.storage.open_input_file(str(self.path)[1:])
+        return stream
 
 
 def bucket_listing(path: Path) -> Listing:
