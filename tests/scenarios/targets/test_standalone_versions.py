@@ -45,6 +45,8 @@ def run(*command, cwd=ROOT, **variables):
 
 def run_tests(commands, *selection, java=f"{SHORT_LIFE} {FEW_ROWS}", **variables):
     options = ["-o", "addopts=", "--confcutdir", "tests/standalone", "--tb=short", "--show-capture=no"]
+    # One Spark runs all tests. With its default of 1 GB, it would spend most of its time collecting garbage.
+    variables["SPARK_DRIVER_MEMORY"] = "4g"
     run(commands / "pytest", *options, "--disable-warnings", *selection, SPARK_SUBMIT_OPTS=java, **variables)
 
 
