@@ -3,6 +3,7 @@
 import os
 import sys
 
+import pyspark
 import pytest
 from pyspark.sql import SparkSession
 from tests.support.user_project import FILE_FORMAT, UserProject
@@ -39,6 +40,13 @@ def spark(request, tmp_path_factory):
         "spark.sql.warehouse.dir": str(folder),
         "spark.sql.catalog.spark_catalog.warehouse": str(folder),
     }
+    if pyspark.__version__ >= "4.3":
+        # Delta 4.5 cannot replace a partitioned table twice in the catalog in memory. dbt-spark itself uses Hive's.
+        settings |= {
+            "spark.sql.catalogImplementation": "hive",
+            "spark.hadoop.javax.jdo.option.ConnectionURL": f"jdbc:derby:{folder}/metastore;create=true",
+            "spark.hadoop.hive.metastore.disallow.incompatible.col.type.changes": "false",
+        }
     return SparkSession.builder.config(map=settings | EXTENSIONS[FILE_FORMAT]).getOrCreate()
 
 

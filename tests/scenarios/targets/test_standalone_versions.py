@@ -18,7 +18,7 @@ from resequencer.setup.maven import download
 JARS = {
     ("3.5.5", "delta"): ["io.delta:delta-spark_2.12:3.3.2", "io.delta:delta-storage:3.3.2"],
     ("3.5.5", "iceberg"): ["org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.10.0"],
-    ("4.3.0", "delta"): ["io.delta:delta-spark_4.3_2.13:4.5.0"],
+    ("4.3.0", "delta"): ["io.delta:delta-spark_4.3_2.13:4.5.0", "org.apache.spark:spark-avro_2.13:4.3.0"],
 }
 ADAPTERS = {"databricks": "dbt-databricks~=1.12.0", "fabricspark": "dbt-fabricspark~=1.13.10"}
 # Later versions have no wheel, and their build downloads a binary.
