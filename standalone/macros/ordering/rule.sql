@@ -11,6 +11,7 @@
           start   the first number. It is none if the bake time finds it, and 'lowest_number' for 'auto' without a bake time
           message_id, content_id  the argument message_id. With a sort key it tells rows apart, and with numbers only their contents
     -#}
+    {%- do resequencer.allow_deep_query() -%}
     {%- do resequencer.check_relation_argument(relation) -%}
     {%- set parts = resequencer.list_argument('sort_key', sort_key) -%}
     {%- if sort_key is none -%}

@@ -9,12 +9,27 @@
 
 {% macro lateral_before_spark_4(query) -%}
     {#- Spark optimizes a lateral subquery once more than the query around it. Spark 4 needs fewer passes, so it is spared some. -#}
-    {%- set is_written_now = resequencer.is_building() and config.get('materialized') in ['table', 'incremental'] -%}
-    {%- if is_written_now and not run_query('select version()').rows[0][0].startswith('3.') -%}
+    {%- if resequencer._writing_spark() not in [none, '3'] -%}
         ({{ query }})
     {%- else -%}
         {{ resequencer.lateral_subquery(query) }}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro allow_deep_query() -%}
+    {#-
+        The ordering macros are one list of CTEs, so they cannot use lateral_subquery. With times as text, Spark 3.5 needs over 100 passes.
+        The higher limit stays in the session. A view would be read without it, and Databricks' warehouses refuse the setting.
+    -#}
+    {%- if target.type != 'databricks' and resequencer._writing_spark() == '3' -%}
+        {%- do run_query('set spark.sql.analyzer.maxIterations = 1000') -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _writing_spark() -%}
+    {#- The major version of the Spark that is about to write this model as a table, or none. -#}
+    {%- set is_written_now = resequencer.is_building() and config.get('materialized') in ['table', 'incremental'] -%}
+    {%- do return(run_query('select version()').rows[0][0].split('.')[0] if is_written_now else none) -%}
 {%- endmacro %}
 
 {% macro fitted_into_view(query, text_of_user) -%}
