@@ -93,7 +93,7 @@ def test_a_model_shows_what_it_did(user):
 
 def test_an_incremental_run_warns_of_failures_conflicts_and_restarts(user):
     def run(*rows, **more):
-        table = user.replace("scans", "parcel string, scan string, at string, depot string, _file int", rows)
+        table = user.replace("scans", "parcel string, scan string, at string, depot string, _part int", rows)
         arguments = {"sequence": "parcel", "number": "scan", "arrived_at": "at", "store": FILE_FORMAT}
         user.models(ordered_scans=call("resequence", table, **arguments, **more))
         user.dbt("run")
