@@ -31,7 +31,7 @@ line as (
 ),
 
 judged as (
-    -- Counts the earlier messages that are unsettled, and those whose failure blocks the sequence.
+    -- Counts the earlier messages that are unfinished, and those whose failure blocks the sequence.
     select
         *,
         count_if(outcome is null and waits_for is not null) over before_it as awaited_before,
