@@ -180,11 +180,7 @@ def test_incremental_models_stop_if_a_row_of_a_split_load_may_be_new_or_edited(u
     arguments = {"arrived_at": "at", "bake_time": "1s", "store": FILE_FORMAT}
     cte = "with own as (select * from {{ ref('events') }}) "
     user.models(
-        # Iceberg's catalog has no views.
-        events=(
-            "{{ config(materialized='table', file_format='iceberg') }}" if FILE_FORMAT == "iceberg" else ""
-        )
-        + f"select second, timestamp_seconds(second) as at, body from {user.schema}.landed",
+        events=f"select second, timestamp_seconds(second) as at, body from {user.schema}.landed",
         of_view=call("resequence", "ref('events')", sort_key="at", **arguments),
         of_cte=cte + call("resequence", "'own'", sort_key="at", **arguments),
         numbered=call("resequence", "ref('events')", number="second", **arguments),

@@ -1,13 +1,9 @@
 """Selects around the macro in a model of final verdicts: right ones run, and wrong ones stop or warn."""
 
-from tests.support.user_project import call, final_config, merged_by
+from tests.support.user_project import ADDED, call, final_config, merged_by
 
 CALL = call("resequence", "ref('events')", sequence="id", number="n", arrived_at="at", loaded_at="load")
 STATE = call("latest_state", "ref('events')", key="id", order_by="n")
-ADDED = (
-    "verdict, reason, settled_at, release_position, lateness_ms, _row_key, settled_run, _number, _arrived_us,"
-    " _last_number, _total, _start, _run, _last_load, _last_run"
-)
 EVENTS = (
     "{{ config(materialized='table', file_format='parquet') }}"
     "select *, timestamp_seconds(0) as at, 1 as load, 'x' as note from values (1, 1), (1, 3) as given (id, n)"
@@ -57,7 +53,7 @@ def test_the_next_run_notices_lost_and_repeated_rows(user):
         user,
         {
             "listed": RIGHT[3],
-            "timeless": f"select * except (at) from ({CALL.replace(repr('n'), repr('nullif(n, 3)'))})",
+            "timeless": f"select id, n, load, note, {ADDED} from ({CALL.replace(repr('n'), repr('nullif(n, 3)'))})",
             "filtered": f"{{{{ 'select * from' }}}} ({CALL}) where n < 3",
             "repeated": f"select o.* from ({CALL}) as o cross join range(2)",
         },

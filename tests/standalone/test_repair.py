@@ -93,7 +93,7 @@ def test_repairs_of_a_restart_a_renamed_column_and_a_bad_load(user):
 
     table = user.replace("renamed", "order_id int, revision int, received_at string, boot_id int", [(7, 3, "1970-01-01 00:04:00Z", 1)])  # fmt: skip
     user.models(
-        raw_events=f"select * except (received_at), timestamp(received_at) as received_at from {table[1:-1]}"
+        raw_events=f"select order_id, revision, boot_id, timestamp(received_at) as received_at from {table[1:-1]}"
     )
     user.models(order_events="select * from {{ ref('raw_events') }}")
     assert "version" in user.refusal("run")

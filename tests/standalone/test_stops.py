@@ -1,6 +1,6 @@
 """A run that is sure of a wrong result stops before it writes."""
 
-from tests.support.user_project import FILE_FORMAT, call, final_config
+from tests.support.user_project import ADDED, FILE_FORMAT, call, final_config
 
 ORDER = {"sequence": "id", "number": "n", "arrived_at": "timestamp_seconds(second)"}
 STATE = {"key": "id", "order_by": "lsn", "deleted_when": "op = 'D'"}
@@ -71,7 +71,7 @@ def test_an_incremental_model_survives_a_retyped_load_and_checks_each_type(user,
         of_numbers=call("resequence", "ref('numbered')", **arguments, store=FILE_FORMAT),
         listed=final_config()
         + hook
-        + "select * except (price), price from ("
+        + f"select id, n, second, load, qty, {ADDED}, price from ("
         + call("resequence", "ref('events')", **arguments)
         + ")",
     )

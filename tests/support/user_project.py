@@ -17,6 +17,11 @@ PACKAGE = Path(__file__).resolve().parents[2] / "standalone"
 FILE_FORMAT = os.environ.get("RESEQUENCER_TEST_FORMAT", "delta")
 COUNTS = re.compile(r"\w+(, run \d+: |: no new or pending rows|: [\d,]+ pending rows? wait)")
 OF_ROWS = re.compile(r"Warning for \w+: ([\d,]+ rows? (has|have|repeat)|The newest)")
+# Final verdicts add these columns. Spark 3.5 has no `* except`, so tests list them.
+ADDED = (
+    "verdict, reason, settled_at, release_position, lateness_ms, _row_key, settled_run, _number, _arrived_us,"
+    " _last_number, _total, _start, _run, _last_load, _last_run"
+)
 
 
 def call(macro, relation, **arguments):
@@ -43,6 +48,9 @@ class UserProject:
             (root / folder).mkdir()
         self.install(PACKAGE)
         project = {"name": "shop", "profile": "shop", "flags": {"send_anonymous_usage_stats": False}}
+        if FILE_FORMAT == "iceberg":
+            # Iceberg's catalog has no views.
+            project["models"] = {"+materialized": "table", "+file_format": "iceberg"}
         output = (output or {"type": "spark", "method": "session", "host": "NA"}) | {"schema": self.schema}
         (root / "dbt_project.yml").write_text(yaml.safe_dump(project))
         (root / "profiles.yml").write_text(yaml.safe_dump({"shop": {"outputs": {"default": output}}}))
