@@ -208,7 +208,7 @@ def test_unusual_keys_of_release_0_5_are_migrated_or_stop(user):
     assert errors == {}
     assert user.rows("select note, reason from {s}.collated order by load") == [
         ("a", None),
-        ("A", "duplicate"),
+        ("A", "conflicting_duplicate"),
     ]
 
 

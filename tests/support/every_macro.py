@@ -26,7 +26,7 @@ def write_models(root, events, config_of):
     models = {
         "ordered_events": config_of("_row_key") + ordered,
         "final_events": config_of("_row_key")
-        + ordered.replace("bake_time", "loaded_at='received_at', bake_time"),
+        + ordered.replace("bake_time", "store='delta', as_of='now', bake_time"),
         "final_status": call("status_of_verdicts", "ref('final_events')", sequence=["shop", "order_id"]),
         "trade_off": call("bake_time_trade_off", "ref('final_events')", sequence=["shop", "order_id"]),
         "order_gaps": table + ordered.replace(".resequence(", ".missing_numbers("),
