@@ -214,14 +214,15 @@ def test_of_concurrent_incremental_merges_one_commits(user):
 @pytest.mark.long(part="standalone")
 def test_slim_ci_selects_a_changed_bake_time_and_continues_a_clone(user):
     table = user.append("events", COLUMNS, [(7, 1, "a", 1), (7, 3, "b", 1)])
-    user.models(ordered=final_config() + call("resequence", table, **ARGUMENTS), other="select 1 as one")
+    arguments = ARGUMENTS | {"store": FILE_FORMAT, "as_of": "now"}
+    user.models(ordered=call("resequence", table, **arguments), other="select 1 as one")
     user.dbt("run", "--write-json")
     shutil.copytree(user.root / "target", user.root / "production")
     profile = yaml.safe_load((user.root / "profiles.yml").read_text())
     profile["shop"]["outputs"]["default"]["schema"] += "_ci"
     (user.root / "profiles.yml").write_text(yaml.safe_dump(profile))
 
-    user.models(ordered=final_config() + call("resequence", table, **ARGUMENTS, bake_time="1m"))
+    user.models(ordered=call("resequence", table, **arguments, bake_time="1m"))
     slim = ["--select", "state:modified", "--state", str(user.root / "production")]
     user.dbt("clone", *slim)
     assert [one.node.name for one in user.dbt("run", *slim)] == ["ordered"]
@@ -237,8 +238,14 @@ def test_incremental_final_verdicts_after_restarted_loads_and_with_a_wrapped_cte
             "resequence", "'events'", **ARGUMENTS | {"arrived_at": arrived_at, "loaded_at": "version"}
         )
         user.models(
-            restarted=final_config()
-            + call("resequence", table, **ARGUMENTS | {"loaded_at": loaded_at}, total=3),
+            restarted=call(
+                "resequence",
+                table,
+                **ARGUMENTS | {"loaded_at": loaded_at},
+                start=1,
+                total=3,
+                store=FILE_FORMAT,
+            ),
             wrapped=merged_by("_row_key", on_schema_change="append_new_columns")
             + f"with events as (select * from {user.schema}.events), final as ({of_cte}) select *, 1 as own from final",
         )
