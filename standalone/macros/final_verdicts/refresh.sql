@@ -90,8 +90,11 @@
         ~ ' Fix: give such rows a value in the argument, as with coalesce(boot_id, 0).' -%}
     (
         with _both as (
-            select -1 as _sign, false as _was_valid, {{ resequencer._numbered(identity) }}, {{ schema.input_row }} as _row
-            from {{ relation }}{% if stops %} where case {{ stops }} else true end{% endif %}
+            {#- The checks may have a `struct(*)`, which Spark 3.5 does not take in a `where`. #}
+            select
+                {% if stops %}case {{ stops }} else -1 end{% else %}-1{% endif %} as _sign,
+                false as _was_valid, {{ resequencer._numbered(identity) }}, {{ schema.input_row }} as _row
+            from {{ relation }}
             union all
             select 1, {{ names.verdict }} <> 'failure', {{ resequencer._numbered(identity) }}, {{ schema.stored_row }} from {{ this }}
         ),
