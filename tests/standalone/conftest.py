@@ -3,7 +3,6 @@
 import os
 import sys
 
-import pyspark
 import pytest
 from pyspark.sql import SparkSession
 from tests.support.user_project import FILE_FORMAT, UserProject
@@ -35,13 +34,13 @@ def spark(request, tmp_path_factory):
     settings = {
         "spark.ui.enabled": "false",
         "spark.sql.shuffle.partitions": "2",
-        # Spark 3.5 would store a plain seed with Hive, which dbt-spark's own session has and this one lacks.
+        # Spark 3.5 would store a plain seed with Hive, which Iceberg's session lacks.
         "spark.sql.legacy.createHiveTableByDefault": "false",
         "spark.sql.warehouse.dir": str(folder),
         "spark.sql.catalog.spark_catalog.warehouse": str(folder),
     }
-    if pyspark.__version__ >= "4.3":
-        # Delta 4.5 cannot replace a partitioned table twice in the catalog in memory. dbt-spark itself uses Hive's.
+    if FILE_FORMAT == "delta":
+        # Delta cannot replace a partitioned table twice in the catalog in memory. dbt-spark itself uses Hive's.
         settings |= {
             "spark.sql.catalogImplementation": "hive",
             "spark.hadoop.javax.jdo.option.ConnectionURL": f"jdbc:derby:{folder}/metastore;create=true",
