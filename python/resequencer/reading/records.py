@@ -66,22 +66,25 @@ def _records_in(chunks: Iterator[str], name: str, settings: Settings, escape: st
         records = sheet_records(chunks, settings)
     else:
         records = csv_records(*with_usual_line_ends(chunks, settings), escape)
-    fix = "Fix: set options.encoding, for example to windows-1252"
-    undecoded = f"the record is not {settings.encoding} text. {fix}"
     for record in records:
-        is_named = record.fault and settings.format in PROTOCOLS
-        if not is_named and not record.text.isascii() and UNDECODED.search(record.text):
-            record = record._replace(json=None, fault=undecoded, is_readable=False)
-        if (
-            settings.format in ("csv", "json")
-            and (record.fault or "\0" in record.text)
-            and _is_misread(record.text)
-        ):
-            record = record._replace(json=None, fault=_MIXED, is_readable=False)
-        if record.fault:
-            fault = UNDECODED.sub("\ufffd", record.fault)
-            record = record._replace(fault=f"{fault} (file {name}, line {record.line})")
-        yield record
+        text = record.text
+        is_plain = not record.fault and text.isascii() and "\0" not in text
+        yield record if is_plain else _checked(record, name, settings)
+
+
+def _checked(record: Record, name: str, settings: Settings) -> Record:
+    """Return the record with any fault of its encoding. A fault names the file and the line."""
+    text, fault = record.text, record.fault
+    if not (fault and settings.format in PROTOCOLS) and UNDECODED.search(text):
+        fix = "Fix: set options.encoding, for example to windows-1252"
+        fault = f"the record is not {settings.encoding} text. {fix}"
+        record = record._replace(json=None, is_readable=False)
+    if settings.format in ("csv", "json") and (fault or "\0" in text) and _is_misread(text):
+        fault, record = _MIXED, record._replace(json=None, is_readable=False)
+    if not fault:
+        return record
+    fault = UNDECODED.sub("\ufffd", fault)
+    return record._replace(fault=f"{fault} (file {name}, line {record.line})")
 
 
 def _is_misread(text: str) -> bool:
