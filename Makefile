@@ -42,13 +42,13 @@ MOVED := $(call if_moved,resequencer)
 # Changed requirements are installed into the existing environment. Creating it again with another Python would break it.
 $(READY): requirements.txt pyproject.toml
 	@if ! $(BIN)/python -m pip --version >/dev/null 2>&1; then \
-		for python in $(or $(PYTHON),python3.11 python3.12 python3.13 python3); do \
-			"$$python" -c 'import sys; sys.exit(not (3, 11) <= sys.version_info[:2] < (3, 14))' 2>/dev/null \
+		for python in $(or $(PYTHON),python$$(cat .python-version) python3); do \
+			"$$python" -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null \
 				&& found=$$python && break; \
 		done; \
 		if [ -z "$$found" ]; then \
-			echo 'No suitable Python found: Python 3.11, 3.12 or 3.13 is needed. Install one (Debian, Ubuntu:' >&2; \
-			echo '`apt-get install python3 python3-venv`), or name one: `make setup PYTHON=/path/to/python`.' >&2; \
+			echo 'No suitable Python found: Python 3.14 or later is needed. Install one (for example with' >&2; \
+			echo '`uv python install`), or name one: `make setup PYTHON=/path/to/python`.' >&2; \
 			exit 1; \
 		fi; \
 		echo "Setting up $(VENV) with $$("$$found" --version); the first time this takes a minute or two ..."; \
@@ -56,12 +56,12 @@ $(READY): requirements.txt pyproject.toml
 	fi
 	@$(if $(MOVED),echo "The clone was copied or moved. Its packages are installed again ..." && $(BIN)/python -m venv $(VENV))
 	@sed -n '/^uv==/,/# via/p' requirements.txt > $(VENV)/uv.txt && $(PIP) install --quiet --require-hashes -r $(VENV)/uv.txt
-	@$(call INSTALL,$(MOVED) --require-hashes -r requirements.txt)
+	@$(call INSTALL,$(MOVED) --no-deps --require-hashes -r requirements.txt)
 	@$(call INSTALL,$(MOVED) --no-deps --no-build-isolation -e .)
 	@touch $@
 
 $(TOOLS_READY): $(READY) requirements-dev.txt
-	@$(call INSTALL,$(call if_moved,pytest) --require-hashes -r requirements-dev.txt)
+	@$(call INSTALL,$(call if_moved,pytest) --no-deps --require-hashes -r requirements-dev.txt)
 	@touch $@
 
 # The copy keeps Spark's tables and dbt's link to the package out of standalone/.

@@ -91,7 +91,7 @@ resequencer:
         <<: *spark
         spark.sql.warehouse.dir: "{{ 's3a://' ~ env_var('RESEQUENCER_BUCKET') if env_var('RESEQUENCER_BUCKET', '') else env_var('RESEQUENCER_HOME', '.resequencer') }}/warehouse"
         # The version must be that of Spark's Hadoop (docs/ledger/deployment.md).
-        spark.jars.packages: "org.apache.hadoop:hadoop-aws:{{ env_var('RESEQUENCER_HADOOP_VERSION', '3.4.2') }}"
+        spark.jars.packages: "org.apache.hadoop:hadoop-aws:{{ env_var('RESEQUENCER_HADOOP_VERSION', '3.5.0') }}"
         # Reads AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and the optional AWS_SESSION_TOKEN.
         spark.hadoop.fs.s3a.aws.credentials.provider: software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider
         spark.hadoop.fs.s3a.endpoint.region: "{{ env_var('AWS_REGION', 'us-east-1') }}"

@@ -1,7 +1,5 @@
 """Run the benchmarks, and write their table to bench/results. bench/README.md describes the rows."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import tempfile

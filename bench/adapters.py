@@ -1,7 +1,5 @@
 """The same runs on stock dbt-spark and on the bundled adapter. Each has a warm Spark of its own, with 2 GB."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Generated arrivals: heavy-tailed delays, 2 % late, 0.5 % duplicated, 0.05 % lost, bodies of 100 bytes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from pyspark.sql import SparkSession

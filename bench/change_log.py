@@ -1,7 +1,5 @@
 """The cost of mirroring one table from a growing log of Debezium's events."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path

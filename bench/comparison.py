@@ -1,7 +1,5 @@
 """The cost of comparing verdicts, beside that of deciding them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The README's call over inputs of unusual shapes. Each row compares one size with a tenth of it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 Rows that are selected together share their inputs, models and rounds.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable, Collection, Iterator, Mapping

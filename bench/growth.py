@@ -1,7 +1,5 @@
 """How the cost of a run grows with the length of one sequence or convoy, and that of a view with history."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 from uuid import NAMESPACE_URL, UUID, uuid5

@@ -1,7 +1,5 @@
 """How the cost of a run grows with the history of the lake and of its source."""
 
-from __future__ import annotations
-
 import json
 import os
 import time

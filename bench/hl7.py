@@ -1,7 +1,5 @@
 """The cost of one large HL7 file, with the settings of the recipe."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

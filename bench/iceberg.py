@@ -4,8 +4,6 @@ A time is dbt's compile and execute time of the model, on one running Spark. The
 Each run reads the newest stored load again, so batch 1 also reads the whole first load.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -1,7 +1,5 @@
 """Compiles StreamingJob.java with the machine's JDK, and runs it in the benchmark's Spark."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from functools import cache, partial

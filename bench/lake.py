@@ -1,7 +1,5 @@
 """A lake to measure on: one Spark session, dbt in this process, timed."""
 
-from __future__ import annotations
-
 import json
 import os
 import time

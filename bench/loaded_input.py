@@ -1,7 +1,5 @@
 """An input that grows load by load, with its models of final verdicts and its job on the JVM."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from uuid import uuid4
 

@@ -1,7 +1,5 @@
 """The cost of the macro `resequence`, in a project that has only `standalone/`."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

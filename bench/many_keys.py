@@ -1,7 +1,5 @@
 """The cost of a small run of `latest_state` as its number of keys grows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

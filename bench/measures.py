@@ -1,7 +1,5 @@
 """Timing in rounds, and the workloads that several rows share."""
 
-from __future__ import annotations
-
 import statistics
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field

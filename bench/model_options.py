@@ -1,7 +1,5 @@
 """The cost of a sort key, and of the trade-off and the report over a stored model."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import chdir
 from functools import partial

@@ -1,7 +1,5 @@
 """The first `dbt build` of the README's example on stock dbt-spark, beside that of another checkout."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

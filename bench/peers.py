@@ -1,7 +1,5 @@
 """Compares runs with Spark's own sort, and with streaming_job.py, which must give the same verdicts and times."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from functools import partial

@@ -1,7 +1,5 @@
 """How long users wait, as a fraction of the time with another checkout."""
 
-from __future__ import annotations
-
 import json
 import os
 import pty

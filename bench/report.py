@@ -1,7 +1,5 @@
 """The table of the benchmark results."""
 
-from __future__ import annotations
-
 import json
 import statistics
 from dataclasses import asdict, dataclass, field

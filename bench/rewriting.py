@@ -1,7 +1,5 @@
 """The gain of the bundled adapter's rewriting of `with` clauses, where users wait."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from functools import partial

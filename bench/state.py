@@ -1,7 +1,5 @@
 """The cost of an incremental `latest_state` model in a user's project."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import count

@@ -4,8 +4,6 @@ Sequences start at 1. A message waits for lower numbers until its bake time ends
 skipped. Late messages and duplicates are bypassed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ It starts in that checkout, with that checkout's adapter. Each line of input nam
 of output gives its seconds without dbt's parse.
 """
 
-from __future__ import annotations
-
 import sys
 from contextlib import redirect_stdout
 from pathlib import Path

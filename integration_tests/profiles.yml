@@ -20,4 +20,4 @@ resequencer:
         spark.hadoop.hive.metastore.disallow.incompatible.col.type.changes: "false"
         spark.sql.extensions: io.delta.sql.DeltaSparkSessionExtension
         spark.sql.catalog.spark_catalog: org.apache.spark.sql.delta.catalog.DeltaCatalog
-        # spark.jars.packages: io.delta:delta-spark_4.1_2.13:4.4.0
+        # spark.jars.packages: io.delta:delta-spark_4.3_2.13:4.5.0

@@ -6,8 +6,6 @@ the project once for each set of variables in `lint/variables.py`; sqlfluff then
 compiled file and its line; the exit code is 1 if there are findings, and 2 if the project does not compile.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -4,8 +4,6 @@ Run `python -m lint.settings` from the project's root after an edit in `macros/s
 `tests/structure/test_settings_schema.py` fails if one of the files is outdated.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

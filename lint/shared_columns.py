@@ -3,8 +3,6 @@
 A model writes a column if its own file has `as <column>` outside a comment. Macros are not expanded.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise

@@ -4,8 +4,6 @@ dbt lifts that limit in its own commands (`--sqlparse`), but not when sqlfluff c
 would reject steps whose macros expand to long SQL.
 """
 
-from __future__ import annotations
-
 import sys
 from functools import cache, lru_cache
 

@@ -4,8 +4,6 @@ The macros query Spark while they compile. So `tests/standalone/test_lint.py` bu
 and calls these functions.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -4,8 +4,6 @@
 Spark. The exit code is 1 if it finds a fault.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections import defaultdict

@@ -5,8 +5,6 @@ add a ruleset or a field to `RULESETS`. If the mode cannot be combined with the 
 `variable_sets`.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Draws timeline.png from the sequence `classic` in a ledger. CONTRIBUTING.md has the commands."""
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 from typing import NamedTuple

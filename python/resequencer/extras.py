@@ -1,7 +1,5 @@
 """Names the extra that installs a missing library."""
 
-from __future__ import annotations
-
 import re
 
 EXTRA_OF_MODULE = {

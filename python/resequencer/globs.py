@@ -1,7 +1,5 @@
 """Hadoop's globs, as landing paths use them, on the local disk."""
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Gives programs that run outside dbt the Spark session of a dbt profile."""
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path
@@ -80,7 +78,7 @@ def _is_delta_table(spark: SparkSession, folder: str) -> bool:
 
     try:
         return bool(spark.read.format("delta").load(folder).columns)
-    except (PySparkException, Py4JJavaError):
+    except PySparkException, Py4JJavaError:
         return False
 
 

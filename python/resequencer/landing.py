@@ -1,7 +1,5 @@
 """Write landing files atomically, so that readers never see a partial file."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """The names of the package's tables and views in a user's project."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ Each message then gets its own delay, usually short and sometimes minutes long, 
 order. Some are lost, duplicated or unreadable.
 """
 
-from __future__ import annotations
-
 import argparse
 import gzip
 import io

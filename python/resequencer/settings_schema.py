@@ -3,8 +3,6 @@
 `python -m resequencer.settings_schema [PROJECT]` prints it.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Packs the Python code that a cluster's workers lack."""
 
-from __future__ import annotations
-
 import atexit
 import shutil
 from functools import cache

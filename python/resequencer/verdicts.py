@@ -1,7 +1,5 @@
 """Queries a user's model of final verdicts, with the package's own macros and on any adapter."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass

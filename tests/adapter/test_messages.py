@@ -145,7 +145,7 @@ def test_no_suitable_java(java_home: str, said: list[str], tmp_path: Path) -> No
     project = small_project(tmp_path / "project", spark_settings(tmp_path))
     finished = run_dbt(project, "run", JAVA_HOME=str(tmp_path / java_home))
     assert finished.returncode != 0
-    for text in ["Spark needs Java 17 or 21", *said]:
+    for text in ["The resequencer needs Java 25", *said]:
         assert text in finished.stdout, finished.stdout
     assert "Traceback" not in finished.stdout + finished.stderr
 

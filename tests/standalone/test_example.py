@@ -61,6 +61,9 @@ def test_make_example():
     command = ["make", "example", "ARGS="]
     output = subprocess.check_output(command, cwd=ROOT, text=True, stderr=subprocess.STDOUT)
     assert_prints_the_manual_s_tables(output)
-    # Java prints this warning for an option that Spark's launcher always adds.
-    unavoidable = "WARNING: Using incubator modules: jdk.incubator.vector"
-    assert set(re.findall(r".*(?:WARN[^=]|ERROR[^=]|log level|log4j).*", output)) <= {unavoidable}
+    # Java prints these warnings for options that Spark's launcher always adds.
+    unavoidable = {
+        "WARNING: Using incubator modules: jdk.incubator.vector",
+        "WARNING: package sun.security.action not in java.base",
+    }
+    assert set(re.findall(r".*(?:WARN[^=]|ERROR[^=]|log level|log4j).*", output)) <= unavoidable

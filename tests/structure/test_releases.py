@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-import re
 import tomllib
+from importlib.metadata import version as installed_version
 from pathlib import Path
 
 import yaml
+from packaging.requirements import Requirement
+from packaging.specifiers import SpecifierSet
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -20,14 +22,11 @@ def test_the_version_is_the_same_everywhere() -> None:
 
 def test_the_range_of_dbt_is_the_one_that_is_tested() -> None:
     project = yaml.safe_load((ROOT / "dbt_project.yml").read_text(encoding="utf-8"))
-    first = project["require-dbt-version"][0].removesuffix(".0")
-    tested = re.search(
-        r"^dbt-core==(\d+\.\d+)\.", (ROOT / "requirements.txt").read_text(encoding="utf-8"), re.M
-    )
-    assert tested is not None
-    assert first == f">={tested[1]}"
-    # pip would take the newest version, and 1.12 cannot be installed from a package mirror alone.
-    installed = f"dbt-core{first},<1.12"
     package = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
-    assert installed in package["project"]["dependencies"]
-    assert installed in (ROOT / "requirements.in").read_text(encoding="utf-8").splitlines()
+    tested = installed_version("dbt-core")
+    (required,) = [
+        one for one in map(Requirement, package["project"]["dependencies"]) if one.name == "dbt-core"
+    ]
+    assert tested in required.specifier
+    assert tested in SpecifierSet(",".join(project["require-dbt-version"]))
+    assert "1.11.17" not in required.specifier, "dbt-core 1.11 cannot be imported on Python 3.14"

@@ -1,13 +1,8 @@
 """Java's options in tests. `python -m tests.support.java` prints those for `make build`."""
 
-import sys
-
 # The code cache is large enough that Java need not sweep it. A temporary metastore need not wait for the
-# disk. Hadoop starts `chmod` for each file that it writes, and on Linux that needs no helper process.
-ALWAYS = (
-    "-XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:SweeperThreshold=10 -Dderby.system.durability=test"
-    + (" -Djdk.lang.Process.launchMechanism=VFORK" if sys.platform == "linux" else "")
-)
+# disk.
+ALWAYS = "-XX:+UseSerialGC -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:SweeperThreshold=10 -Dderby.system.durability=test"
 # A short-lived process on few cores is faster if it compiles less.
 COMPILES_ONCE = f"{ALWAYS} -XX:TieredStopAtLevel=1"
 SHORT_LIFE = f"{COMPILES_ONCE} -Xmn512m -Xms1g"
@@ -24,7 +19,7 @@ FEW_ROWS = (
 COMPILES_LITTLE = (
     "-XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:MaxInlineLevel=3 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600"
     " -XX:C1MaxInlineLevel=4 -XX:C1MaxInlineSize=20"
-    " -XX:-UseLoopPredicate -XX:-PartialPeelLoop -XX:-UseSuperWord -XX:LoopUnrollLimit=4"
+    " -XX:-UseLoopPredicate -XX:-UseProfiledLoopPredicate -XX:-PartialPeelLoop -XX:-UseSuperWord -XX:LoopUnrollLimit=4"
     " -XX:Tier4InvocationThreshold=10000 -XX:Tier4MinInvocationThreshold=1200 -XX:Tier4CompileThreshold=30000"
     " -XX:Tier4BackEdgeThreshold=80000"
 )

@@ -38,11 +38,8 @@ def test_major_version(printed: str, expected: int | None) -> None:
     assert environment.major_version(printed) == expected
 
 
-@pytest.mark.parametrize("version", environment.JAVA_VERSIONS)
-def test_a_supported_java_is_taken_from_java_home(
-    version: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    fake_java(tmp_path, f'openjdk version "{version}.0.1"')
+def test_a_supported_java_is_taken_from_java_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    fake_java(tmp_path, 'openjdk version "25.0.1"')
     monkeypatch.setenv("JAVA_HOME", str(tmp_path))
     assert environment.ensure_java() == f"Java: {tmp_path}/bin/java"
 
@@ -51,11 +48,11 @@ def test_a_supported_java_is_taken_from_java_home(
 def test_an_unsupported_java_is_named_with_the_remedy(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    fake_java(tmp_path, 'openjdk version "11.0.2"')
+    fake_java(tmp_path, 'openjdk version "21.0.2"')
     monkeypatch.setenv("JAVA_HOME", str(tmp_path))
-    with pytest.raises(EnvironmentProblemError, match=r"needs Java 17 or 21.*is Java 11") as raised:
+    with pytest.raises(EnvironmentProblemError, match=r"needs Java 25.*is Java 21") as raised:
         environment.ensure_java()
-    assert "apt-get install openjdk-17-jre-headless" in str(raised.value)
+    assert "apt-get install openjdk-25-jre-headless" in str(raised.value)
 
 
 @pytest.mark.usefixtures("nothing_to_install_with")
@@ -69,22 +66,19 @@ def test_no_java_at_all(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None
         environment.ensure_java()
 
 
-def test_the_newer_java_is_installed_where_the_older_is_not_to_be_had(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_missing_java_is_installed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     asked_for = []
 
     def install(name: str) -> bool:
         asked_for.append(name)
-        if name == "openjdk-21-jre-headless":
-            fake_java(tmp_path, 'openjdk version "21.0.1"')
-        return name == "openjdk-21-jre-headless"
+        fake_java(tmp_path, 'openjdk version "25.0.1"')
+        return True
 
     monkeypatch.setattr(environment, "can_install_packages", lambda: True)
     monkeypatch.setattr(environment, "install_package", install)
     monkeypatch.setenv("JAVA_HOME", str(tmp_path))
     assert environment.ensure_java() == f"Java: {tmp_path}/bin/java"
-    assert asked_for == ["openjdk-17-jre-headless", "openjdk-21-jre-headless"]
+    assert asked_for == ["openjdk-25-jre-headless"]
 
 
 @pytest.mark.usefixtures("nothing_to_install_with")
@@ -171,7 +165,7 @@ def test_a_problem_is_the_whole_message(
     assert environment.main(["java", "jars"]) == 1
     printed = capsys.readouterr()
     assert printed.out == ""
-    assert printed.err.startswith("\nSpark needs Java")
+    assert printed.err.startswith("\nThe resequencer needs Java")
 
 
 def test_a_package_that_does_not_exist_is_reported(

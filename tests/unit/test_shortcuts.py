@@ -4,15 +4,11 @@ import os
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Mapping
 from pathlib import Path
-from types import SimpleNamespace
-from typing import Any
 from unittest.mock import patch
 
 import pytest
-from dbt.clients.jinja import MacroGenerator, MacroStack, get_rendered
-from dbt.context.macros import MacroNamespaceBuilder
+from dbt.clients.jinja import get_rendered
 from dbt.contracts.graph.nodes import InjectedCTE
 from dbt_common.clients.jinja import get_environment
 
@@ -23,12 +19,11 @@ CTES = [InjectedCTE(id=name, sql=f" {name} as (select 1)") for name in "xy"]
 COUNT_PATCHES = """
 from dbt.adapters.sparksession import Plugin
 from dbt import compilation
-from dbt.context.macros import MacroNamespaceBuilder
 from dbt.parser.manifest import ManifestLoader
 from dbt_common.clients.jinja import MacroFuzzEnvironment
 
 functions = [
-    compilation.inject_ctes_into_sql, MacroNamespaceBuilder.build_namespace, ManifestLoader.build_manifest_state_check,
+    compilation.inject_ctes_into_sql, ManifestLoader.build_manifest_state_check,
     MacroFuzzEnvironment.compile, MacroFuzzEnvironment.parse,
 ]
 print(sum("sparksession" in function.__module__ for function in functions))
@@ -72,37 +67,6 @@ def test_the_next_process_finds_templates_compiled(tmp_path: Path, monkeypatch: 
         assert in_new_process("select\n{{ n }}\nfrom a", False) == code
 
 
-@pytest.mark.parametrize("package", ["root", "installed", "without_macros", "dbt"])
-def test_a_model_calls_the_macros_that_dbt_gives_it(package: str) -> None:
-    """A name for each combination of packages that may have it, and one that is a package's, too."""
-    owners = ("root", "installed", "dbt_spark", "dbt")
-    macros = {
-        owner: {
-            name: SimpleNamespace(name=name, package_name=owner)
-            for name in (
-                *(f"m{bits}" for bits in range(16) if bits >> place & 1),
-                *(["installed"] if place else []),
-            )
-        }
-        for place, owner in enumerate(owners)
-    }
-    stack = MacroStack()
-
-    def found(build: Callable[..., Any]) -> list[Any]:
-        builder = MacroNamespaceBuilder("root", package, stack, ["dbt_spark", "dbt"], "the model")
-        names = build(builder, macros, {"this": 1})
-        by_package = {owner: names.get_from_package(owner, "m15") for owner in (None, "installed", "dbt")}
-        return [called(names), called(by_package)]
-
-    def called(names: Mapping[str, Any]) -> dict[str, Any]:
-        return {
-            name: called(one) if isinstance(one, dict) else one(1, macro=2) for name, one in names.items()
-        }
-
-    with patch.object(MacroGenerator, "__call__", lambda self, *given, **named: (vars(self), given, named)):
-        assert found(compiling.build_namespace) == found(compiling.dbts_build_namespace)
-
-
 def test_a_macro_is_parsed_once_to_the_tree_that_dbt_gets() -> None:
     source, environment = "{% macro m(a=1) %}{% do return(ref('x') ~ a) %}{% endmacro %}", get_environment()
     tree = parsing._parse(environment, source)
@@ -114,13 +78,13 @@ def count_patches_in_a_new_process() -> int:
     return int(subprocess.check_output([sys.executable, "-c", COUNT_PATCHES], text=True))
 
 
-@pytest.mark.parametrize(("value", "count"), [("false", 0), ("", 5)])
+@pytest.mark.parametrize(("value", "count"), [("false", 0), ("", 4)])
 def test_a_variable_turns_the_shortcuts_off(monkeypatch, value, count):
     monkeypatch.setenv("RESEQUENCER_DBT_SHORTCUTS", value)
     assert count_patches_in_a_new_process() == count
 
 
-@pytest.mark.parametrize(("package", "version"), [("dbt_core", "1.12.0"), ("dbt_common", "1.40.0")])
+@pytest.mark.parametrize(("package", "version"), [("dbt_core", "1.13.0"), ("dbt_common", "1.40.0")])
 def test_the_adapter_loads_without_shortcuts_on_an_untested_version(tmp_path, monkeypatch, package, version):
     metadata = tmp_path / f"{package}-{version}.dist-info" / "METADATA"
     metadata.parent.mkdir()

@@ -433,7 +433,7 @@ def test_what_spark_alone_can_tell(project: Project) -> None:
     pipelines = [{"name": "p", "message_type": "get_json_object(body, '$.type')"}]
     publisher = {"user_name": "properties['user']"}
     waiting = [{"name": "b", "match": "all", "delivery": "acknowledged"}]
-    with patch("dbt.context.exceptions_jinja.warn_or_error") as warned:
+    with patch("dbt.context.exceptions_jinja.fire_event") as warned:
         right = project.invoke(
             "run-operation",
             "start_run",

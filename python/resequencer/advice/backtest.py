@@ -1,7 +1,5 @@
 """Backtest: compare the advice before each past slice with what then happened."""
 
-from __future__ import annotations
-
 import pandas as pd
 
 from resequencer.advice.bake_time import (

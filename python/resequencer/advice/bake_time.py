@@ -1,7 +1,5 @@
 """Advise the smallest bake time whose late rate meets the target, if there is enough data."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Literal

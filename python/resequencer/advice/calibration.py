@@ -3,8 +3,6 @@
 `python -m resequencer.advice.calibration` prints a table, which README.md in this folder explains.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 from dataclasses import dataclass

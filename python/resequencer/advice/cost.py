@@ -1,7 +1,5 @@
 """Advise the cheapest bake time, given the costs of a late message and of waiting."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import numpy as np

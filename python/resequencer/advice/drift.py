@@ -1,7 +1,5 @@
 """Detect drift: whether recent lateness differs from earlier lateness."""
 
-from __future__ import annotations
-
 import numpy as np
 
 from resequencer.advice.history import Floats, LatenessHistory

@@ -1,7 +1,5 @@
 """Generated arrivals for testing the advice: known kinds of delay, reproducible from a seed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

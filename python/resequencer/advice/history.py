@@ -1,7 +1,5 @@
 """The lateness of messages, and the histogram that all advice is computed from."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

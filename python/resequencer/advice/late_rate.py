@@ -4,8 +4,6 @@ Messages are not independent, because one failure delays many. Slices nearly are
 treat slices as the clusters of a cluster sample.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import numpy as np

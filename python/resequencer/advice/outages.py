@@ -4,8 +4,6 @@ A few long outages cause most late messages. A history that has missed them look
 its own variance gives too narrow a bound.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 import numpy as np

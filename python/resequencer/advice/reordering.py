@@ -1,7 +1,5 @@
 """The reordering metrics of RFC 4737 and RFC 5236."""
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from collections.abc import Sequence
 from dataclasses import dataclass

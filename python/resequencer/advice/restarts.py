@@ -6,8 +6,6 @@ two rises. After a restart, one stretch counts through the old numbers again. A 
 fills one gap with new numbers. A resend differs, because it is fast.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import numpy as np
@@ -108,7 +106,7 @@ class _Rows:
                 usual_pace_us=usual_us[sequence[one]],
                 is_counter=step_share[sequence[one]] >= 0.25,
                 was_in_order=delayed_before[one] * 20 <= rises_before[one],
-                is_long=is_long[one],
+                is_long=bool(is_long[one]),
             )
             for one in np.flatnonzero(is_suspect)
         ]

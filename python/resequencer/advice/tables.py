@@ -1,7 +1,5 @@
 """Build the public advice tables for all rulesets from Spark's aggregates."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

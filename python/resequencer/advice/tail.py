@@ -1,7 +1,5 @@
 """Extrapolate lateness with a generalised Pareto distribution fitted to the largest observed values."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import numpy as np

@@ -4,8 +4,6 @@ Consumers take sequences, not messages: only one consumer works on a sequence at
 therefore help only while sequences are waiting.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict, deque
 from collections.abc import Generator, Sequence

@@ -1,7 +1,5 @@
 """Choose the bake times of the trade-off curve (late rate against wait), and interpolate it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import numpy as np

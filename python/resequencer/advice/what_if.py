@@ -3,8 +3,6 @@
 Reading and sorting the arrivals is the expensive part. It is done once for all policies.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import IntEnum
 from functools import cached_property
@@ -343,7 +341,7 @@ def _least_from_the_top(ranks: Integers, line: Integers) -> Integers:
 
 def _at(arrivals: Arrivals, rank: Integers) -> Integers:
     """The arrival time of a rank. The rank len(arrivals) gives the largest integer."""
-    return np.append(arrivals.arrived_us, _LARGEST)[rank]
+    return np.append(arrivals.arrived_us, _LARGEST).astype(np.int64, copy=False)[rank]
 
 
 def _later(moment_us: Integers, by_us: int) -> Integers:

@@ -5,8 +5,6 @@ docs/optional/messagebox.md for those of the MessageBox.
 Any other tool can write actions too: they are JSON lines or table rows.
 """
 
-from __future__ import annotations
-
 import argparse
 import getpass
 import os
@@ -171,7 +169,7 @@ def action_of_messagebox(chosen: argparse.Namespace) -> dict[str, Any]:
 def _user_name() -> str:
     try:
         return getpass.getuser()
-    except (KeyError, OSError):  # a container's uid often has no name
+    except KeyError, OSError:  # a container's uid often has no name
         return f"uid {os.getuid()}"
 
 

@@ -1,7 +1,5 @@
 """Command-line parsing and errors that all subcommands share."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections.abc import Sequence

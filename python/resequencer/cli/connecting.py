@@ -1,7 +1,5 @@
 """Opens the lake for commands that only read."""
 
-from __future__ import annotations
-
 import argparse
 import os
 from collections.abc import Iterator
@@ -73,7 +71,7 @@ def plain_errors() -> Iterator[None]:
     """Turn the errors of Spark and dbt into a CommandError of one line."""
     try:
         yield
-    except (CommandError, BrokenPipeError):
+    except CommandError, BrokenPipeError:
         raise
     except Exception as error:
         from dbt.adapters.sparksession.errors import as_dbt_error

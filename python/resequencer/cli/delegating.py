@@ -1,7 +1,5 @@
 """Lets the lake's server run a command whose arguments have been checked."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

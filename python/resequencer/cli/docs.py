@@ -3,8 +3,6 @@
 The page has every model, including those that the current settings disable.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -1,7 +1,5 @@
 """Fits the table of `resequencer show` into a terminal, and says what it has left out."""
 
-from __future__ import annotations
-
 import io
 import os
 import sys

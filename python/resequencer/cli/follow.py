@@ -5,8 +5,6 @@ reading any file. Ctrl-C and SIGTERM stop the process. After an error it retries
 start it again: the first run completes the remaining work.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

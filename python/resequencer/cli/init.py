@@ -1,7 +1,5 @@
 """`resequencer init`: writes a small dbt project for a user's files."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -1,7 +1,5 @@
 """Arguments and results of dbt commands that run in this process."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Callable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Chooses the subcommand, and turns its errors into plain messages."""
 
-from __future__ import annotations
-
 import logging
 import os
 import sys

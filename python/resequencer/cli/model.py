@@ -1,7 +1,5 @@
 """The option --model, with which a command reads a model of final verdicts instead of the ledger."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -107,7 +105,7 @@ def _project(for_dbt: Sequence[str]) -> tuple[Path, dict[str, Any]]:
     project = Path(dict(zip(common[::2], common[1::2], strict=True)).get("--project-dir", ""))
     try:
         return project, {**yaml.safe_load((project / "dbt_project.yml").read_bytes())}
-    except (OSError, yaml.YAMLError, TypeError):
+    except OSError, yaml.YAMLError, TypeError:
         return project, {}  # dbt reports a broken file
 
 

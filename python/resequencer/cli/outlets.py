@@ -1,7 +1,5 @@
 """Reads an outlet or a sequence table in order, for `show`, `export` and `status`."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """`resequencer process`: runs a processor with a consumer command."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from threading import Event

@@ -1,7 +1,5 @@
 """Short progress lines in the place of dbt's log."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from contextlib import suppress

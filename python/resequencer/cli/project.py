@@ -1,7 +1,5 @@
 """The dbt project in the current folder, and the dbt package that comes with the command."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Sequence
@@ -60,7 +58,7 @@ def _starts_java(for_dbt: Sequence[str]) -> bool:
             given.get("--profile", os.environ.get("DBT_PROFILE")),
             yaml.safe_load(given.get("--vars", "{}")),
         )
-    except (DbtBaseException, yaml.YAMLError):
+    except DbtBaseException, yaml.YAMLError:
         return False  # dbt reports the mistake
     is_session = getattr(credentials, "method", None) == "session"
     return is_session and "spark.remote" not in credentials.server_side_parameters
@@ -78,7 +76,7 @@ def _variables(project: Path) -> dict[str, Any]:
     try:
         variables = yaml.safe_load((project / "dbt_project.yml").read_text(encoding="utf-8"))["vars"]
         return {**variables, **(variables.get("resequencer") or {})}
-    except (OSError, yaml.YAMLError, KeyError, TypeError):
+    except OSError, yaml.YAMLError, KeyError, TypeError:
         return {}
 
 
@@ -101,7 +99,7 @@ def link_package() -> None:
         packages = yaml.safe_load(Path("packages.yml").read_text(encoding="utf-8"))["packages"]
         if {"local": VENDORED.as_posix()} not in packages:
             return
-    except (OSError, yaml.YAMLError, KeyError, TypeError):
+    except OSError, yaml.YAMLError, KeyError, TypeError:
         return  # dbt reports a broken file
     if _is_users_link():
         print(

@@ -1,7 +1,5 @@
 """`resequencer report`: runs dbt with advice, unless --no-run is given, and writes the HTML report."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import sys

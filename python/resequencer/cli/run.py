@@ -1,7 +1,5 @@
 """`resequencer run`: one dbt run with short progress lines, and then the summary."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

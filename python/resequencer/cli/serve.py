@@ -1,7 +1,5 @@
 """`resequencer serve`."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import secrets

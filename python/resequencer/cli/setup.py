@@ -1,7 +1,5 @@
 """`resequencer setup`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from resequencer.cli.arguments import Parser

@@ -1,7 +1,5 @@
 """`resequencer show`."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -1,7 +1,5 @@
 """`resequencer status`."""
 
-from __future__ import annotations
-
 import json
 import sys
 import time

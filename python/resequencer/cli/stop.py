@@ -1,7 +1,5 @@
 """`resequencer stop`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from resequencer.cli.arguments import Parser

@@ -1,7 +1,5 @@
 """`resequencer why`: prints the output of the macro `why` or `explain_message`, and writes nothing."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import sys

@@ -1,7 +1,5 @@
 """Track the attempts whose outcomes are unknown, so that a repeated delivery is marked."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

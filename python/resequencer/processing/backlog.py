@@ -1,7 +1,5 @@
 """Query the sessions and messages that wait for delivery."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from pyspark.sql import DataFrame, Row, SparkSession, Window

@@ -1,7 +1,5 @@
 """The database's clock. All processors use it, so the clocks of their machines do not matter."""
 
-from __future__ import annotations
-
 import time
 from datetime import UTC, datetime, timedelta
 

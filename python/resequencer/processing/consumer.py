@@ -1,7 +1,5 @@
 """The consumer command of a processor. It reads one JSON line per message and answers with one."""
 
-from __future__ import annotations
-
 import json
 import shlex
 import subprocess
@@ -115,7 +113,7 @@ class Consumer:
     def _parsed(self, line: str) -> Answer:
         try:
             answer = json.loads(line)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             answer = None
         detail = answer.get("detail") if isinstance(answer, dict) else None
         if (

@@ -1,7 +1,5 @@
 """Read the type, properties and body of messages."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Write delivery outcomes to the folder or table that `resequencer__deliveries` names."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime, timedelta

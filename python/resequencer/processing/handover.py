@@ -4,13 +4,8 @@
 while a processor works on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 LINE = """
 with outcomes as (
@@ -60,7 +55,7 @@ order by ruleset, sequence_id, release_position
 
 
 @dataclass
-class Place(Generic[T]):
+class Place[T]:
     """A position in a sequence's delivery queue, and the state of its message."""
 
     release_position: int
@@ -82,7 +77,7 @@ class Place(Generic[T]):
         return self.is_failed if self.outcome is None else self.outcome == "failed" and self.failure_stops
 
 
-class Line(Generic[T]):
+class Line[T]:
     """The messages of a sequence in the order of their release."""
 
     def __init__(self, places: Iterable[Place[T]]) -> None:

@@ -1,7 +1,5 @@
 """The leases that one processor holds, and when they must be renewed."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor

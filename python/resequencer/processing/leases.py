@@ -4,8 +4,6 @@ Every change is one MERGE under `Serializable` isolation. Of two concurrent chan
 is retried on the result. Between Spark drivers, this holds only on storage with atomic commits.
 """
 
-from __future__ import annotations
-
 import random
 import re
 import time

@@ -1,7 +1,5 @@
 """The loop that passes messages from a processor to a consumer command."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

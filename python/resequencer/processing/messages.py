@@ -1,7 +1,5 @@
 """A message as a processor delivers it, and the keys that identify it."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any

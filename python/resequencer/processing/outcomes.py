@@ -1,7 +1,5 @@
 """Collect reported outcomes, and write those whose leases are still held."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from pyspark.sql import SparkSession

@@ -4,8 +4,6 @@ Each session is leased to one processor at a time.
 See docs/optional/processors.md for the guarantees of a lease.
 """
 
-from __future__ import annotations
-
 import os
 import socket
 import time

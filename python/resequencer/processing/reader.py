@@ -1,7 +1,5 @@
 """Turn rows of the backlog into messages with their contents."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Chooses the field that says when a message was received."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from resequencer.proposing.fields import MOST, Field, field_for, undecided

@@ -1,7 +1,5 @@
 """Lists and opens the files of an S3 bucket, with the variables that the profile's target `s3` reads."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import dataclass, field
 from pathlib import Path

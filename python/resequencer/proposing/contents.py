@@ -1,7 +1,5 @@
 """Proposes the id and the body of a message."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Finds the pattern of dates whose day and month could be confused, such as 31.01.2026."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from statistics import mode

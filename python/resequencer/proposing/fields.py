@@ -1,7 +1,5 @@
 """The fields of the sampled records, with their values."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Detects the format of files from their content."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Finds a CSV header by its shape. A run finds it by the mapped names, which are not known yet."""
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import islice
 

@@ -1,7 +1,5 @@
 """Lists the files that a run would read, by the rules of the macro `landing_listing`."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections import deque

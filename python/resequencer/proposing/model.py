@@ -1,7 +1,5 @@
 """The result of a proposal, and its error."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field

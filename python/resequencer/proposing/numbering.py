@@ -1,7 +1,5 @@
 """Chooses the sequence and its number together, because each is evidence for the other."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Puts the choices together, each with its reason."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

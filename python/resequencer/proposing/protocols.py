@@ -1,7 +1,5 @@
 """Proposes the settings of the recipes for HL7 and FIX. Their fields need no guessing."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

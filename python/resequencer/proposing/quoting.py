@@ -1,7 +1,5 @@
 """Writes users' names and paths so that Spark and dbt take them literally."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

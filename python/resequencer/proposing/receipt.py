@@ -1,7 +1,5 @@
 """Recognizes the fields that describe how a record was received. They differ between copies of a message."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Reads the first records of some files, with the readers of a run."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Proposes where sequences start."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from statistics import median
 from typing import Any

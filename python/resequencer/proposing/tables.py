@@ -1,7 +1,5 @@
 """Recognizes the folder of a lakehouse table, whose Parquet files must not be read as they are."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Recognizes numbers and times in text. docs/reference/values.md has the forms that a run accepts."""
 
-from __future__ import annotations
-
 import re
 from decimal import Decimal
 

@@ -1,7 +1,5 @@
 """The texts in a file: the members of a zip or tar archive, a workbook's first sheet, or the file itself."""
 
-from __future__ import annotations
-
 import tarfile
 import zipfile
 from collections.abc import Iterator
@@ -149,7 +147,7 @@ def _reading(what: str) -> Iterator[None]:
     """The libraries raise errors of many types for damaged data."""
     try:
         yield
-    except (BrokenFileError, StorageError, ImportError):
+    except BrokenFileError, StorageError, ImportError:
         raise
     except Exception as error:
         raise BrokenFileError(

@@ -1,7 +1,5 @@
 """Unpacks the containers of Snappy and of Hadoop's LZ4. Hadoop takes a truncated one for whole."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import IO
 

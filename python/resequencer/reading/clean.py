@@ -4,8 +4,6 @@ The checks work on large blocks of bytes, so they cost little beside Spark's own
 not clean.
 """
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections.abc import Callable, Iterator
@@ -52,7 +50,7 @@ def clean_count(file: File, settings: Settings) -> int | None:
             next(text_of(unpacked(file), settings), None)
             count_in = partial(_json_count if settings.format == "json" else _text_count, settings)
         return sum(count_in(block, lines) for block, lines in _blocks(file, settings)) - header_lines
-    except (_NotCleanError, BrokenFileError, UnicodeDecodeError, pa.ArrowException):
+    except _NotCleanError, BrokenFileError, UnicodeDecodeError, pa.ArrowException:
         return None
 
 

@@ -1,7 +1,5 @@
 """Parquet files with times in nanoseconds, which Spark refuses, and the headers of Avro files."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any
@@ -25,7 +23,7 @@ def has_values(file: File, column: str) -> bool:
             names = [name for name in parquet.schema_arrow.names if name.lower() == column]
             first = next(parquet.iter_batches(100, [0], names, use_threads=False), ())
             return any(values.null_count < len(values) for values in first)
-    except (pa.ArrowException, OSError, ValueError):
+    except pa.ArrowException, OSError, ValueError:
         return False
 
 
@@ -41,7 +39,7 @@ def nanosecond_schema(file: File) -> str | None:
         schema: str = from_arrow_schema(pa.schema(fields), prefer_timestamp_ntz=True).toNullable().json()
         # pyarrow skips some damaged pages without an error.
         is_whole = sum(map(len, parquet_rows(file, schema))) == parquet.metadata.num_rows
-    except (pa.ArrowException, PySparkException, OSError, ValueError):
+    except pa.ArrowException, PySparkException, OSError, ValueError:
         return None
     return schema if is_whole else None
 
@@ -86,7 +84,7 @@ def avro_schema(file: File) -> bytes | None:
     with file.opened() as stream:
         try:
             header: Any = schemaless_reader(stream, HEADER_SCHEMA)
-        except (EOFError, IndexError, MemoryError, OverflowError, ValueError):
+        except EOFError, IndexError, MemoryError, OverflowError, ValueError:
             return None
     ending = b"".join(file.chunks(file.size - len(header["sync"])))
     return (

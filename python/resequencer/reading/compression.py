@@ -3,8 +3,6 @@
 A checksum follows its data. So a reader first measures the intact part, and then reads only that.
 """
 
-from __future__ import annotations
-
 import bz2
 import gzip
 import re

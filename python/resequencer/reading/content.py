@@ -1,7 +1,5 @@
 """A file's content as a stream: its bytes, unpacked and decoded."""
 
-from __future__ import annotations
-
 import codecs
 import io
 import re

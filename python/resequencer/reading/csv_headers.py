@@ -1,7 +1,5 @@
 """Recognizes further headers in a CSV file that was joined from several."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from resequencer.reading.model import plain_name

@@ -1,7 +1,5 @@
 """Finds a CSV file's separator, header and column names in its first lines."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The records of a CSV file."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Splits CSV into rows of cells, with Python's `csv` module. A bad row does not swallow the next ones."""
 
-from __future__ import annotations
-
 import csv
 import re
 from collections import deque

@@ -1,7 +1,5 @@
 """Finds the FIX messages that contain another header or trailer. Only BodyLength (9) shows where they end."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections.abc import Iterable, Iterator

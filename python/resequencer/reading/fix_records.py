@@ -1,7 +1,5 @@
 """The records of the format `fix`: each message of a log, with the text before it on its line."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress

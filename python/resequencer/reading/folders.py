@@ -1,7 +1,5 @@
 """Finds the entries of a local landing place that Hadoop cannot list, and a glob that avoids them."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable

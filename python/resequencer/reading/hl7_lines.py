@@ -1,7 +1,5 @@
 """The lines of an HL7 file: which are segments, which are a log's, and where a header begins a message."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The records of the format `hl7`: the messages of MLLP frames, of batch files and of plain files."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections.abc import Iterable, Iterator

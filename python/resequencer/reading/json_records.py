@@ -3,8 +3,6 @@
 Python's `json` module finds where each object ends. A record keeps its text, so its numbers stay exact.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys
@@ -15,8 +13,7 @@ from resequencer.reading.content import BrokenFileError
 from resequencer.reading.limits import MAX_DEPTH, MAX_DIGITS, TOO_DEEP, exceeded_limit
 from resequencer.reading.model import SHOWN_SIZE, Record, Settings, ambiguous, other_spellings, too_long
 
-# Groups are atomic and not possessive, because Python before 3.11.5 matches possessive groups wrongly.
-_STRING = r'"(?>(?:[^"\\\r\n]++|\\[^\r\n])*)"'
+_STRING = r'"(?:[^"\\\r\n]++|\\[^\r\n])*+"'
 _BETWEEN = re.compile(r"[ \t\r\n,\ufeff]*+")
 _IN_STRING = re.compile(r'(?:[^"\\\r\n]++|\\[^\r\n]|\\(?=[\r\n]))*')
 _TO_BRACKET = re.compile(rf'(?:[^"{{}}\[\]\r\n]++|{_STRING})*')
@@ -125,7 +122,7 @@ def _whole_object(text: _Window) -> dict[str, Any] | None:
             value, end = _decode(text.buffer, text.at)
         except json.JSONDecodeError as error:
             end = len(text.buffer) if error.msg.startswith("Unterminated") else error.pos
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             return None
         may_go_on = end + _LOOKAHEAD >= len(text.buffer) and end - text.at <= text.limit
         if not (may_go_on and text.grow()):
@@ -192,7 +189,7 @@ def _skip_unfinished(text: _Window) -> bool:
     except json.JSONDecodeError as error:
         if error.msg.startswith("Unterminated") or _LAST_WORD.match(text.buffer, error.pos):
             text.at = len(text.buffer)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         pass
     return text.at == len(text.buffer)
 

@@ -1,7 +1,5 @@
 """The limits of one record, apart from its size. Spark's JSON parser sets most of them."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator
@@ -47,7 +45,7 @@ def is_within_limits(line: bytes) -> bool:
     text = line.decode()
     try:
         return exceeded_limit(text, json.loads(text) if len(text) > MAX_NAME_SIZE else None) is None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
 
 

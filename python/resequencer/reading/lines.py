@@ -1,7 +1,5 @@
 """Lines of a text, and the records of the format `text`."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator
@@ -71,7 +69,7 @@ def _envelopes(text: str) -> list[str]:
     while text.startswith(("{", "["), at):
         try:
             end = _decode(text, at)[1]
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             break
         found.append(text[at:end])
         at = end + len(_BLANKS.match(text, end)[0])  # type: ignore[index]

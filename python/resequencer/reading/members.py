@@ -1,7 +1,5 @@
 """Decides by its name whether a member of an archive is read."""
 
-from __future__ import annotations
-
 import re
 from pathlib import PurePosixPath
 from typing import Literal
@@ -28,7 +26,7 @@ def choice_for(path: PurePosixPath, member_filter: str) -> Choice:
 def _choice(names: list[str], globs: list[str]) -> Choice:
     """The globs apply to the last names of the path."""
     globs = ["*"] * (len(names) - len(globs)) + globs
-    if len(globs) > len(names) or not all(map(matches, names, globs)):
+    if len(globs) > len(names) or not all(map(matches, names, globs, strict=False)):
         return "ignored"
     unasked = [name for name, glob in zip(names, globs, strict=True) if name[:1] != glob[:1]]
     if any(map(_CLUTTER.match, unasked)):

@@ -1,7 +1,5 @@
 """The settings of the readers, and the records that they return."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

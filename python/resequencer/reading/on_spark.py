@@ -3,8 +3,6 @@
 Workers open local files themselves. Spark fetches remote files for them, with its own credentials.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import asdict

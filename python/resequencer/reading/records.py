@@ -1,7 +1,5 @@
 """The records of a text file of any format."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain, islice
 from urllib.parse import unquote

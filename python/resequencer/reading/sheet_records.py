@@ -1,7 +1,5 @@
 """The records of a workbook's sheet."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator
 

@@ -1,7 +1,5 @@
 """Offers chunks of bytes as a file, for libraries that read one."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterable
 from typing import IO, Any

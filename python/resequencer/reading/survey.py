@@ -1,7 +1,5 @@
 """Looks at a new or changed file, and decides who reads which of its records."""
 
-from __future__ import annotations
-
 import json
 import re
 import time

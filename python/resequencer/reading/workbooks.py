@@ -1,7 +1,5 @@
 """Turns the first sheet of an Excel workbook into CSV text."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain, islice

@@ -1,7 +1,5 @@
 """The recommendation for each ruleset, as a sentence and as settings to copy."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum

@@ -1,7 +1,5 @@
 """The parts that the templates render: sections, tables and cells."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any

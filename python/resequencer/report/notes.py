@@ -1,7 +1,5 @@
 """Explain why a part of the report is missing, and how to get it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from resequencer.report.tables import MODELS, Origin, Tables

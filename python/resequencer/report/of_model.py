@@ -1,7 +1,5 @@
 """Read the report's data from a user's model of final verdicts. Only aggregates are collected."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pandas as pd

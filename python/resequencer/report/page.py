@@ -1,7 +1,5 @@
 """Put the sections together, and render them with the templates."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from functools import cache
 

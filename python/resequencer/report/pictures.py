@@ -1,7 +1,5 @@
 """SVG charts that use the page's colours, each with alternative text."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import math

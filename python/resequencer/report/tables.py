@@ -1,7 +1,5 @@
 """Read the report's data. Spark aggregates it, so the results are small."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Format numbers for the report, and durations for settings."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Any
 

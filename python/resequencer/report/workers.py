@@ -1,7 +1,5 @@
 """Let Spark's workers import this package. The advice runs on them."""
 
-from __future__ import annotations
-
 import os
 import sys
 from typing import Any

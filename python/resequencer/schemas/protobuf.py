@@ -1,7 +1,5 @@
 """Builds the descriptor sets that Spark's `from_protobuf` needs."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from base64 import b64decode
@@ -39,7 +37,7 @@ def of_registry(texts: Mapping[str, str], main: str) -> dict[str, Any]:
             name: FileDescriptorProto.FromString(b64decode(text, validate=True))
             for name, text in texts.items()
         }
-    except (ValueError, DecodeError):
+    except ValueError, DecodeError:
         with TemporaryDirectory(prefix="resequencer-") as folder:
             for name, text in texts.items():
                 path = Path(folder, name).resolve()

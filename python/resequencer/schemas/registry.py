@@ -1,7 +1,5 @@
 """Fetches schemas from a schema registry, with Confluent's client."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Mapping

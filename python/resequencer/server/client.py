@@ -4,8 +4,6 @@ A free server greets a connection with one byte, and a busy one closes it. The c
 output streams and one line of JSON. The server answers with the exit code.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -1,7 +1,5 @@
 """The file by which processes find the server of a lake."""
 
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -126,7 +124,7 @@ def _announced_server(home: Path) -> Server | None:
         server = Server(**fields)
         os.kill(server.pid, 0)
         socket.create_connection(("127.0.0.1", server.port), timeout=2).close()
-    except (OSError, ValueError, TypeError, AttributeError):
+    except OSError, ValueError, TypeError, AttributeError:
         return None
     return server
 

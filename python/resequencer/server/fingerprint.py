@@ -1,7 +1,5 @@
 """Hashes of the inputs that a server reads only at its start. Each command reads SQL and settings again."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

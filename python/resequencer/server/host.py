@@ -1,7 +1,5 @@
 """Runs the commands of clients in this process, one at a time. client.py describes the protocol."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -1,7 +1,5 @@
 """Starts Spark and its Connect service for a lake, and decides when the server ends."""
 
-from __future__ import annotations
-
 import os
 import socket
 import time

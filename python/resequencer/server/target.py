@@ -1,7 +1,5 @@
 """Finds out whether a command uses the embedded lake, without the seconds that importing dbt takes."""
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path
@@ -37,7 +35,7 @@ def _embedded_target(profiles: Path | None, target: str | None) -> tuple[str, Pa
         output = profile["outputs"][target or _rendered(profile["target"])]
         parameters = output["server_side_parameters"]
         metastore = _rendered(parameters["spark.hadoop.javax.jdo.option.ConnectionURL"])
-    except (OSError, yaml.YAMLError, TemplateError, LookupError, TypeError):
+    except OSError, yaml.YAMLError, TemplateError, LookupError, TypeError:
         return None
     derby = re.match("jdbc:derby:(?:;databaseName=)?([^;]+)", metastore)
     is_here = derby and Path(derby[1]).parent.resolve() == default_home().resolve()

@@ -5,8 +5,6 @@ that builds the archive from that list. Both files belong to the Python environm
 Java ignores an archive that does not fit.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -5,8 +5,6 @@ It installs them if it can, and otherwise prints what to do. This module needs o
 because it must run before anything else works.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import os
@@ -20,14 +18,14 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from resequencer.setup import maven
-from resequencer.setup.jars import BY_SPARK, JARS, Jar, spark_version
+from resequencer.setup.jars import JARS, SPARK, Jar, spark_version
 
-JAVA_VERSIONS = (17, 21)
-"""Major versions of Java that Spark 4 supports; the first is the one that is installed."""
+JAVA = 25
+"""The major version of Java that the embedded Spark runs on."""
 
 JAVA_REMEDY = (
-    "Install one: Debian or Ubuntu: `apt-get install openjdk-17-jre-headless` as root; Fedora: `dnf"
-    " install java-21-openjdk-headless`; macOS: `brew install openjdk@17`.\nWhere several are installed,"
+    "Install one: Debian or Ubuntu: `apt-get install openjdk-25-jre-headless` as root; Fedora: `dnf"
+    " install java-25-openjdk-headless`; macOS: `brew install openjdk@25`.\nWhere several are installed,"
     " set JAVA_HOME to the one to use."
 )
 """The advice that is printed if no suitable Java is found."""
@@ -43,7 +41,7 @@ class EnvironmentProblemError(Exception):
     """A dependency is missing and could not be installed. The message says what to do."""
 
 
-BROKER = ("org.apache.kafka:kafka_2.13:4.1.1", "org.apache.kafka:kafka-tools:4.1.1")
+BROKER = ("org.apache.kafka:kafka_2.13:4.4.0", "org.apache.kafka:kafka-tools:4.4.0")
 """A Kafka broker for the tests. It uses all its own dependencies, except that Scala comes from Spark."""
 
 
@@ -66,17 +64,17 @@ def major_version(version_text: str) -> int | None:
 
 def java_problem() -> str | None:
     """Return the problem with the Java that Spark would start, or None if there is none."""
-    wanted = " or ".join(str(version) for version in JAVA_VERSIONS)
     command = java_command()
     if command is None:
         home = os.environ.get("JAVA_HOME")
         where = f"JAVA_HOME is {home}, and there is no bin/java in it" if home else "no `java` was found"
-        return f"Spark needs Java {wanted}, but {where}."
+        return f"The resequencer needs Java {JAVA}, but {where}."
     printed = subprocess.run([command, "-version"], capture_output=True, text=True, check=False)
     found = major_version(printed.stderr + printed.stdout)
-    if found in JAVA_VERSIONS:
+    if found == JAVA:
         return None
-    return f"Spark needs Java {wanted}, but {command} is {f'Java {found}' if found else 'not a usable Java'}."
+    described = f"Java {found}" if found else "not a usable Java"
+    return f"The resequencer needs Java {JAVA}, but {command} is {described}."
 
 
 def ensure_java() -> str:
@@ -85,13 +83,10 @@ def ensure_java() -> str:
     Raises EnvironmentProblemError if no suitable Java is found and none can be installed.
     """
     problem = java_problem()
-    for version in JAVA_VERSIONS:
-        if problem is None:
-            break
+    if problem is not None:
         if not can_install_packages():
             raise EnvironmentProblemError(f"{problem}\n{JAVA_REMEDY}")
-        # Newer Debian releases have only the newer Java, so a failure here means: try the next one.
-        install_package(f"openjdk-{version}-jre-headless")
+        install_package(f"openjdk-{JAVA}-jre-headless")
         problem = java_problem()
     if problem is not None:
         raise EnvironmentProblemError(
@@ -187,10 +182,8 @@ def ensure_jars(directory: Path) -> str:
 
     Raises EnvironmentProblemError if a jar is unavailable, has the wrong checksum, or cannot be installed.
     """
-    if spark_version() not in BY_SPARK:
-        raise EnvironmentProblemError(
-            f"pyspark {spark_version()} is not supported. Fix: install one of {', '.join(BY_SPARK)}."
-        )
+    if spark_version() != SPARK:
+        raise EnvironmentProblemError(f"pyspark {spark_version()} is not supported. Fix: install {SPARK}.")
     try:
         missing = [jar for jar in JARS if not is_intact(directory / jar.file_name, jar)]
         if missing:

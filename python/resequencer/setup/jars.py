@@ -1,10 +1,10 @@
-"""The pinned Java libraries for each supported version of Spark."""
-
-from __future__ import annotations
+"""The pinned Java libraries for the supported version of Spark."""
 
 from dataclasses import dataclass
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
+
+SPARK = "4.3"
 
 
 @dataclass(frozen=True)
@@ -32,100 +32,57 @@ class Jar:
 # declared dependencies are either in pyspark already, mostly in newer versions (Jackson, Parquet, Avro,
 # Hadoop, Log4j, SLF4J, Snappy, RoaringBitmap), or never called (jackson-datatype-jdk8, javax.annotation).
 # With two copies of a library on Spark's class path, either one might be loaded.
-_FOR_ALL = (
+# Kafka's client and its pool have the versions that Spark is built with.
+JARS = (
     Jar(
-        "io.delta:delta-kernel-api:4.4.0", "ee9b5a14ac3b7efdff4d61a58478fe8eb0e5a3fbca43889dca7290795fe79a11"
+        "io.delta:delta-kernel-api:4.5.0", "d691474c217718b14bcfcbd9c9dea93fea5f42dff8b660db9a523dcff5c9488f"
     ),
     Jar(
-        "io.delta:delta-kernel-defaults:4.4.0",
-        "225c975199e4718b38ee5b7e6da7f19e9585024262b2cec2656b32151a856b0b",
+        "io.delta:delta-kernel-defaults:4.5.0",
+        "bce0b1bd18f23084608814d0ad899abc1d8665a31e878796d12339a486c05514",
     ),
     Jar(
-        "io.delta:delta-kernel-unitycatalog:4.4.0",
-        "cea22dfb4ac562b3cd27bf652697750e8336009d73fb06631363aaaad5345ffa",
-    ),
-    Jar("io.delta:delta-storage:4.4.0", "c46735481fa8e326b0957be02b4420cbcab4b325bb08009b7f2045a95133f1cc"),
-    Jar(
-        "io.unitycatalog:unitycatalog-client:0.6.0",
-        "48257499a86b801a3e2372cec55ac226ca1c1c7eabe5c118e7302f29a1fdbc19",
+        "io.delta:delta-kernel-unitycatalog:4.5.0",
+        "0ac854e2f09da48419b2852c56cd850fa70d8776fd45693b8174a95eb79f8044",
     ),
     Jar(
-        "io.unitycatalog:unitycatalog-hadoop:0.6.0",
-        "c47b63c961c87102b9e1d63809a0915ba4c86b7652f57c8d39ca3a05b441a150",
+        "io.delta:delta-spark_4.3_2.13:4.5.0",
+        "2b764b00df8992ed9443aa7bd2a22c8de3ac09678ffa5b64875fa5f7fbbe8f14",
+    ),
+    Jar("io.delta:delta-storage:4.5.0", "995fb0ddb2b4bcbde287abe5094d75fb460df5b3e343e2a7bb2accd6b838a25e"),
+    Jar(
+        "io.unitycatalog:unitycatalog-client:0.8.0",
+        "c1a4f5b4446807c11be78f2da6ac73d6592d834d25a07f73643922b9dd027724",
     ),
     Jar(
-        "org.apache.commons:commons-pool2:2.12.1",
-        "5273c8bc8c0dca2211175c0d27efbd7228efae99689aac001a8e1ef8e872e9ef",
+        "io.unitycatalog:unitycatalog-hadoop:0.8.0",
+        "a4d1a4198f81023fd9947e7ed021c75ba6a1145d6829ab03cc1b92eba56ded9d",
     ),
     Jar(
-        "org.apache.kafka:kafka-clients:3.9.1",
-        "7568b998572d256f0b7bc0afdc1b7a2588b8b08415c62ce314c864a6851ae9d9",
+        "org.apache.commons:commons-pool2:2.13.1",
+        "f77a5060d6936a9144023584232f9de3f2248f1abfe156e9d31795f18770674f",
+    ),
+    Jar(
+        "org.apache.kafka:kafka-clients:3.9.2",
+        "014b4ef36884478a932641818b080c36a8f8e2e92dc771e800c9d2694f4f83d8",
+    ),
+    Jar(
+        "org.apache.spark:spark-avro_2.13:4.3.0",
+        "ca9809091719f31bce826c729036dc9a5c379951da4e45f6c7239157557f7983",
+    ),
+    Jar(
+        "org.apache.spark:spark-protobuf_2.13:4.3.0",
+        "6d3b7d263bf9695b7c2b6fce318f5392bdea730dcde675770153768508df5aa1",
+    ),
+    Jar(
+        "org.apache.spark:spark-sql-kafka-0-10_2.13:4.3.0",
+        "3e458fbf575e8bcdb58f2f3b1a6c51b60e47a75c627f242bc6911fb04de6939b",
+    ),
+    Jar(
+        "org.apache.spark:spark-token-provider-kafka-0-10_2.13:4.3.0",
+        "e36eeca0a3950518567fa8d744e9948880fdc79a478baadad00e305d145d97c9",
     ),
 )
-BY_SPARK = {
-    "4.0": (
-        Jar(
-            "io.delta:delta-spark_4.0_2.13:4.4.0",
-            "49e899667168b9412f83cbe894ce264107d7b896d6c5e12edca4e216845c1104",
-        ),
-        Jar(
-            "org.apache.spark:spark-avro_2.13:4.0.5",
-            "7936142f23e42a00d7179de8a59eadec589b06f6f9010e23772088609d2e43c0",
-        ),
-        Jar(
-            "org.apache.spark:spark-sql-kafka-0-10_2.13:4.0.5",
-            "01b7d9f88a3b8c7ea5420c5ef590a63766d46054440049c8cddd07eb9e77255d",
-        ),
-        Jar(
-            "org.apache.spark:spark-token-provider-kafka-0-10_2.13:4.0.5",
-            "c3bb84a40564bebb5c21bdcd0d75687fcdfc419ce5aae03bd19e6707b01009a6",
-        ),
-    ),
-    "4.1": (
-        Jar(
-            "org.apache.spark:spark-protobuf_2.13:4.1.4",
-            "925c626148db67042dcdb6f1c11521126594100f287aa23a0648d119053be160",
-        ),
-        Jar(
-            "io.delta:delta-spark_4.1_2.13:4.4.0",
-            "75a9400986853c061f5109f012547de2545a5759e5e752e5ef633dabe16a4f10",
-        ),
-        Jar(
-            "org.apache.spark:spark-avro_2.13:4.1.1",
-            "6a19d90bc3b6e88d8db0fa36a19273aa10fea2dbd7a62bb60e4cedd73051b32d",
-        ),
-        Jar(
-            "org.apache.spark:spark-sql-kafka-0-10_2.13:4.1.1",
-            "9c1ce986f548e6b1dcb0e2dfe2f253a0bc58f2232a32a0c9c6c674dd25a8570c",
-        ),
-        Jar(
-            "org.apache.spark:spark-token-provider-kafka-0-10_2.13:4.1.1",
-            "e510adc37b03d01d0a190d0dab472b5538e05eaa77454f7e9477156d7a6820ae",
-        ),
-    ),
-    "4.2": (
-        Jar(
-            "org.apache.spark:spark-protobuf_2.13:4.2.0",
-            "d368564c9d84af4dbff3019467cc11ec301d67466b695e0eca21f7ffcfcac464",
-        ),
-        Jar(
-            "io.delta:delta-spark_4.2_2.13:4.4.0",
-            "27d4fd8b1f879535c573ed1c718177d6a27f24d3e626ba02e216369725721ead",
-        ),
-        Jar(
-            "org.apache.spark:spark-avro_2.13:4.2.0",
-            "4c186cedc03cbe4ee356a94b32232b347ef48611c3209400b3a77e4fe4abff4f",
-        ),
-        Jar(
-            "org.apache.spark:spark-sql-kafka-0-10_2.13:4.2.0",
-            "64539c45e5d39f7ddb747312c239f38f5208d08c1a0ddf7d70beb2fbd9373705",
-        ),
-        Jar(
-            "org.apache.spark:spark-token-provider-kafka-0-10_2.13:4.2.0",
-            "641c7947afc8aa1189e433b7c2d305293993c8691bc1c2062d6d4f513b12518c",
-        ),
-    ),
-}
 
 
 def spark_version() -> str:
@@ -134,6 +91,3 @@ def spark_version() -> str:
         return ".".join(version("pyspark").split(".")[:2])
     except PackageNotFoundError:
         return ""
-
-
-JARS = (*BY_SPARK.get(spark_version(), ()), *_FOR_ALL)

@@ -1,7 +1,5 @@
 """The environment variables with which a local Spark finds its jars and reads any file name."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Downloads jars from Maven Central or one mirror, with the Ivy that pyspark includes."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

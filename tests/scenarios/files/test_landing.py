@@ -215,7 +215,7 @@ def test_a_lake_starts_empty_and_no_text_is_ever_executed(project: Project) -> N
 
 def warnings(project: Project, **settings: Any) -> list[str]:
     """What is warned of before a run begins."""
-    with patch("dbt.context.exceptions_jinja.warn_or_error") as warned:
+    with patch("dbt.context.exceptions_jinja.fire_event") as warned:
         checked = project.invoke("run-operation", "start_run", **settings)
     assert checked.success, failure_text(checked)
     return [call.args[0].msg for call in warned.call_args_list]

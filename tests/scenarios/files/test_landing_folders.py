@@ -40,7 +40,7 @@ def replace_at_same_size(path: Path) -> None:
 
 def ingest(project: Project, *models: str, **settings: Any) -> list[str]:
     """The warnings of a run that only takes in what has landed."""
-    with patch("dbt.context.exceptions_jinja.warn_or_error") as warned:
+    with patch("dbt.context.exceptions_jinja.fire_event") as warned:
         project.run("--select", "resequencer__arrivals", *models, **settings)
     return [call.args[0].msg for call in warned.call_args_list]
 

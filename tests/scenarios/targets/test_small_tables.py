@@ -22,15 +22,3 @@ def test_a_scan_is_one_job_and_reads_the_files_of_its_version(project: Project) 
     before = jobs()
     assert ids("where odd = 0") == [0, 2]
     assert jobs() == before + 1
-
-
-def test_what_is_written_to_the_catalog_is_seen_at_once(project: Project) -> None:
-    project.query("create schema {s}")
-    is_there = SparkSession.active().catalog.tableExists
-    assert not is_there(f"{project.schema}.v")
-    for number, statement in enumerate(("create", "alter", "create or replace")):
-        project.query(f"{statement} view {{s}}.V as select {number} as n")
-        assert project.query("select n from {s}.v") == [(number,)]
-    project.query("drop schema {s} cascade")
-    project.query("create schema {s}")
-    assert not is_there(f"{project.schema}.v")

@@ -1041,6 +1041,6 @@ def test_what_rulesets_have_by_default(call_macro: Callable[..., Any]) -> None:
 @pytest.mark.parametrize("name", ["resequencer__ruleset", "RESEQUENCER__RULESETS", "Resequencer_rulesets"])
 def test_a_misspelled_variable_of_the_project_file_is_reported(call_macro, name):
     of_project = FACTORY.lookup_adapter("sparksession").config.vars.vars
-    with patch.dict(of_project, {name: []}), patch("dbt.context.exceptions_jinja.warn_or_error") as warn:
+    with patch.dict(of_project, {name: []}), patch("dbt.context.exceptions_jinja.fire_event") as warn:
         call_macro("check_variable_names")
     assert f"{name}, which is ignored. Did you mean resequencer__rulesets?" in warn.call_args.args[0].msg

@@ -36,8 +36,6 @@ def _tune(session: Any) -> None:
     java_session = session._jsparkSession
     set_rules = getattr(java_session.experimental(), "extraOptimizations_$eq")
     set_rules(session._jvm.PythonUtils.toSeq([_new(session, "FilesInDriver")]))
-    if session.conf.get("spark.sql.catalogImplementation") == "hive":
-        _new(session, "TablesAskedOnce").putInto(java_session.sharedState().externalCatalog().unwrapped())
 
 
 def _new(session: Any, name: str) -> Any:

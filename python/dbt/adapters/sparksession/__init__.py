@@ -13,7 +13,7 @@ __all__ = ["Plugin", "SparksessionAdapter", "SparksessionConnectionManager", "Sp
 
 # The patches rely on dbt's internals, so they apply only to the versions that they are tested with.
 if (
-    version("dbt-core").startswith("1.11.")
+    version("dbt-core").startswith("1.12.")
     and version("dbt-common").startswith("1.39.")
     and os.environ.get("RESEQUENCER_DBT_SHORTCUTS", "").lower() != "false"
 ):

@@ -6,22 +6,17 @@ Without them, Python takes half the time of a small run. No shortcut changes wha
 
 import gc
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from functools import lru_cache, partial, reduce
+from functools import lru_cache
 from importlib.metadata import version
-from itertools import repeat
-from operator import ior
 from pickle import UnpicklingError
-from types import CodeType, MethodType
+from types import CodeType
 from typing import Any
 from uuid import uuid4
 
 import dbt.compilation
 from dbt.artifacts.resources import InjectedCTE
-from dbt.clients.jinja import MacroGenerator
-from dbt.context.macros import MacroNamespace, MacroNamespaceBuilder
-from dbt.contracts.graph.nodes import UnitTestNode
 from dbt_common.clients.jinja import MacroFuzzEnvironment, NativeSandboxEnvironment, get_environment
 from jinja2 import FileSystemBytecodeCache
 
@@ -36,7 +31,6 @@ _COMPILED_BY = f"jinja2 {version('jinja2')} dbt-common {version('dbt-common')}"
 _OBJECTS_BETWEEN_COLLECTIONS = 100_000
 
 dbts_inject_ctes = dbt.compilation.inject_ctes_into_sql
-dbts_build_namespace = MacroNamespaceBuilder.build_namespace
 _jinjas_compile = MacroFuzzEnvironment.compile
 
 
@@ -45,7 +39,6 @@ def take_shortcuts() -> None:
     # dbt creates an object for each macro and model. The garbage collector would scan them all repeatedly.
     gc.set_threshold(max(gc.get_threshold()[0], _OBJECTS_BETWEEN_COLLECTIONS))
     dbt.compilation.inject_ctes_into_sql = inject_ctes
-    MacroNamespaceBuilder.build_namespace = build_namespace
     MacroFuzzEnvironment.compile = _compile  # type: ignore[method-assign, assignment]
 
 
@@ -62,38 +55,6 @@ def inject_ctes(sql: str, ctes: Sequence[Any]) -> str:
 @lru_cache(maxsize=_HEADS_KEPT)
 def _with_place(head: str) -> str:
     return str(dbts_inject_ctes(head, [InjectedCTE(id="", sql=_PLACE)]))
-
-
-def _call_macro(context: Any, node: Any, stack: Any, macro: Any, /, *arguments: Any, **named: Any) -> Any:
-    return MacroGenerator(macro, context, node, stack)(*arguments, **named)
-
-
-class _Namespace(dict[str, Any]):
-    """A flat namespace. dbt copies each name into a model's context; its class searches five mappings."""
-
-    get_from_package = MacroNamespace.get_from_package
-
-    def __init__(self, namespace: Any) -> None:
-        super().__init__(reduce(ior, reversed(list(namespace._search_order())), {}))
-        vars(self).update(vars(namespace))
-
-
-def build_namespace(builder: Any, macros_by_package: Mapping[str, Mapping[str, Any]], context: Any) -> Any:
-    """The macros that a model can call. dbt's object for a macro is created only when it is called."""
-    # To override a macro, dbt needs its own object.
-    if isinstance(builder.node, UnitTestNode):
-        return dbts_build_namespace(builder, macros_by_package, context)
-    call = partial(_call_macro, context, builder.node, builder.thread_ctx)
-    packages = {
-        package: dict(zip(macros, map(MethodType, repeat(call), macros.values()), strict=True))
-        for package, macros in macros_by_package.items()
-        if macros
-    }
-    of_dbt: dict[str, Any] = {}
-    for package in reversed(builder.internal_package_names_order):
-        of_dbt |= packages.pop(package, {})
-    of_root, of_node = (packages.get(name, {}) for name in (builder.root_package, builder.search_package))
-    return _Namespace(MacroNamespace(of_root, of_node, of_dbt, packages))
 
 
 def _compile(self: MacroFuzzEnvironment, source: Any, *arguments: Any, **options: Any) -> Any:

@@ -220,7 +220,7 @@ class SparksessionConnectionManager(SparkConnectionManager):  # type: ignore[mis
 
     def execute(
         self, sql: str, auto_begin: bool = False, fetch: bool = False, limit: int | None = None
-    ) -> tuple[AdapterResponse, "agate.Table"]:
+    ) -> tuple[AdapterResponse, agate.Table]:
         """Runs a statement. Spark evaluates a query while fetching, so the fetch can fail too.
 
         Raises:
@@ -234,7 +234,7 @@ class SparksessionConnectionManager(SparkConnectionManager):  # type: ignore[mis
             response: Any = super().execute(sql, auto_begin, fetch, limit)
             return response  # type: ignore[no-any-return]
 
-    def _create_first(self, sql: str, *arguments: Any) -> tuple[AdapterResponse, "agate.Table"]:
+    def _create_first(self, sql: str, *arguments: Any) -> tuple[AdapterResponse, agate.Table]:
         """Creates a table that the catalog did not list when the run began.
 
         Delta writes files, commits them, and then adds the table to the catalog. If the folder is not empty,

@@ -9,7 +9,7 @@ from functools import partial
 from multiprocessing.context import SpawnContext
 from pathlib import Path
 from threading import local
-from typing import TYPE_CHECKING, Any, NoReturn, TypeVar
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from dbt.adapters.base import PythonJobHelper, available
 from dbt.adapters.contracts.connection import AdapterResponse
@@ -43,7 +43,6 @@ if TYPE_CHECKING:
 
 logger = AdapterLogger("Sparksession")
 
-T = TypeVar("T")
 _PACKAGE = "resequencer"
 # One search among new records, and one among the older rows that a run reads again.
 _SEARCHES = 2
@@ -121,7 +120,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
     @available.parse(lambda *_, **__: ("", empty_table()))  # type: ignore[untyped-decorator, no-untyped-call]
     def execute(
         self, sql: str, auto_begin: bool = False, fetch: bool = False, limit: int | None = None
-    ) -> tuple[AdapterResponse, "agate.Table"]:
+    ) -> tuple[AdapterResponse, agate.Table]:
         """Runs a statement, and sets aside records that would make it fail.
 
         Raises:
@@ -145,7 +144,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         """Whether the current model has called omit_columns."""
         return bool(self._model.omitted_columns)
 
-    def _overwrite_narrowly(self, statement: re.Match[str]) -> tuple[AdapterResponse, "agate.Table"]:
+    def _overwrite_narrowly(self, statement: re.Match[str]) -> tuple[AdapterResponse, agate.Table]:
         omitted = self._model.omitted_columns
         logger.debug(f"Without the columns {', '.join(omitted)}:\n{statement[0]}")
         with self._at_work(statement[0]):
@@ -168,7 +167,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
             return error.gist
         return None
 
-    def _past_records_that_raise(self, work: Callable[[], T]) -> T:
+    def _past_records_that_raise[T](self, work: Callable[[], T]) -> T:
         """Does a package model's work. If records cause a Spark error, retries without them.
 
         This handles errors that SQL cannot catch (docs/decisions/0030-set-aside.md). It costs nothing if the
@@ -297,7 +296,7 @@ class SparksessionAdapter(SparkAdapter):  # type: ignore[misc]
         """Whether Python knows a text encoding of this name."""
         try:
             "a".encode(name)
-        except (LookupError, ValueError):
+        except LookupError, ValueError:
             return False
         return True
 

@@ -12,9 +12,8 @@ from resequencer.setup.environment import spark_default
 
 _JAVA_OPTIONS = "spark.driver.extraJavaOptions"
 _LOGGING = re.compile(r"-Dlog4j2\.configurationFile=([^\s\",:]+)(?=\s|$)")
-# Hadoop starts `chmod` for each file that it writes. VFORK needs no helper process for that.
 # Large memory pages save a twentieth of Java's time.
-_ON_LINUX = "-Djdk.lang.Process.launchMechanism=VFORK -XX:+UseTransparentHugePages"
+_ON_LINUX = "-XX:+UseTransparentHugePages"
 # Java would print its warnings into the JSON of a command. Missing large pages need no warning.
 _TO_STDERR = "-Xlog:all=off:stdout -Xlog:all=warning,pagesize=error:stderr -XX:+DisplayVMOutputToStderr"
 # Java 17 can crash if a profiler or an agent instruments archived classes.

@@ -12,8 +12,13 @@ from pyspark import SparkConf, SparkContext
 from pyspark.java_gateway import launch_gateway
 
 _JAVA_END_SECONDS = 20
-# Every Spark prints these lines. No option turns off the first.
-_NOTICES = (b"WARNING: Using incubator modules", b"Setting default log level", b"To adjust logging level")
+# Every Spark prints these lines. No option turns off the first two.
+_NOTICES = (
+    b"WARNING: Using incubator modules",
+    b"WARNING: package sun.security.action",
+    b"Setting default log level",
+    b"To adjust logging level",
+)
 
 
 def start_java(parameters: Mapping[str, str]) -> None:

@@ -1,7 +1,5 @@
 """Locks on a lake: this adapter's process lock, and Derby's lock on its database."""
 
-from __future__ import annotations
-
 from importlib import import_module
 from pathlib import Path
 from typing import Any

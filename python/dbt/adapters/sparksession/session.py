@@ -117,7 +117,7 @@ def spark_session(parameters: Mapping[str, str]) -> SparkSession:
             _session = session
         elif SparkContext._active_spark_context is not None:
             # Spark keeps the file listing of a Parquet or CSV table, so this command would miss new rows.
-            session._jsparkSession.sessionState().catalog().invalidateAllCachedTables()
+            _session._jsparkSession.sessionState().catalog().invalidateAllCachedTables()
         _given = given
         return session
 
@@ -270,7 +270,7 @@ def _view_of_spread(frame: DataFrame, name: str) -> None:
     )
     session = _session._jsparkSession
     logical = logical_rdd.apply(
-        plan.output(), rows, plan.outputPartitioning(), nothing, False, none, session, none, none
+        plan.output(), rows, plan.outputPartitioning(), nothing, False, none, session, none, none, False
     )
     jvm.org.apache.spark.sql.classic.Dataset.ofRows(session, logical).createOrReplaceTempView(name)
 

@@ -3,8 +3,6 @@
 This is no parser. It knows the usual forms, and reports every other form as unknown.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import lru_cache

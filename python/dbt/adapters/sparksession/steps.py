@@ -5,8 +5,6 @@ step's inputs when it inlines the step. Both costs grow with the square of the c
 subqueries are resolved in one pass and give the same plan.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Plain arrivals, the input of the advice. `of_ledger` and `of_model` supply them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 import numpy as np

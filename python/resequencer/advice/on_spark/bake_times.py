@@ -1,7 +1,5 @@
 """Compute bake time advice and the trade-off curve from plain arrivals, on Spark."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import pandas as pd

@@ -1,7 +1,5 @@
 """Convert the rows that Spark passes to a worker into arrays."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ A replay counts about three values per message and policy. They travel between p
 because Spark takes several times as long to shuffle and sort them as rows.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise

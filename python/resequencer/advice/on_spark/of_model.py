@@ -3,8 +3,6 @@
 standalone/macros/final_verdicts/stored_format.sql describes the columns that are read here.
 """
 
-from __future__ import annotations
-
 import json
 from itertools import pairwise
 from statistics import median_low

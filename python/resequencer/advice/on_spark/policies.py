@@ -1,7 +1,5 @@
 """Replay arrivals under other bake times or policies, on Spark."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 

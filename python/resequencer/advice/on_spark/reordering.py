@@ -1,7 +1,5 @@
 """Compute the reordering metrics of RFC 4737 and RFC 5236 for the ledger's sequences."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 

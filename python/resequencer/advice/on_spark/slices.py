@@ -1,7 +1,5 @@
 """Choose the length of time slices from the data."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from pyspark.sql import DataFrame

@@ -1,7 +1,5 @@
 """Estimate how many consumers the ledger's released messages need."""
 
-from __future__ import annotations
-
 import math
 from functools import cache
 

@@ -1,7 +1,5 @@
 """The sequences of a model that need attention."""
 
-from __future__ import annotations
-
 import pandas as pd
 
 from resequencer.report.exhibits import Column, Exhibit, table_of

@@ -1,7 +1,5 @@
 """How well earlier advice would have worked."""
 
-from __future__ import annotations
-
 import pandas as pd
 
 from resequencer.report import pictures

@@ -1,7 +1,5 @@
 """How many consumers each load needs."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pandas as pd

@@ -1,7 +1,5 @@
 """The lines at the top of the page, which say what it was made from."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 import pandas as pd

@@ -1,7 +1,5 @@
 """How late a ruleset's messages arrived."""
 
-from __future__ import annotations
-
 import numpy as np
 import pandas as pd
 

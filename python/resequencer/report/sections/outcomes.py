@@ -1,7 +1,5 @@
 """What happened to the messages."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from resequencer.report import pictures

@@ -1,7 +1,5 @@
 """Choose the rulesets that get charts, and collect their sections."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 

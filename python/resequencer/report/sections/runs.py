@@ -1,7 +1,5 @@
 """The size and duration of runs."""
 
-from __future__ import annotations
-
 import pandas as pd
 
 from resequencer.report import pictures

@@ -1,7 +1,5 @@
 """The gaps and the completeness of sequences."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pandas as pd

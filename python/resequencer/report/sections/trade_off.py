@@ -1,7 +1,5 @@
 """The cost of each bake time, as a curve and as a table of those that were computed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import numpy as np
