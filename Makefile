@@ -39,11 +39,12 @@ if_moved = $(shell [ -L $(VENV) -o ! -f $(BIN)/$(1) ] || grep -qF "$$(cd $(BIN) 
 MOVED := $(call if_moved,resequencer)
 .PHONY: $(if $(MOVED),$(READY))
 
-# Changed requirements are installed into the existing environment. Creating it again with another Python would break it.
+# Changed requirements are installed into the existing environment, unless its Python is too old.
+IS_SUITABLE := import sys; sys.exit(sys.version_info < (3, 14))
 $(READY): requirements.txt pyproject.toml
-	@if ! $(BIN)/python -m pip --version >/dev/null 2>&1; then \
+	@if ! { $(BIN)/python -m pip --version && $(BIN)/python -c '$(IS_SUITABLE)'; } >/dev/null 2>&1; then \
 		for python in $(or $(PYTHON),python$$(cat .python-version) python3); do \
-			"$$python" -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null \
+			"$$python" -c '$(IS_SUITABLE)' 2>/dev/null \
 				&& found=$$python && break; \
 		done; \
 		if [ -z "$$found" ]; then \
@@ -52,7 +53,7 @@ $(READY): requirements.txt pyproject.toml
 			exit 1; \
 		fi; \
 		echo "Setting up $(VENV) with $$("$$found" --version); the first time this takes a minute or two ..."; \
-		"$$found" -m venv $(VENV); \
+		"$$found" -m venv --clear $(VENV); \
 	fi
 	@$(if $(MOVED),echo "The clone was copied or moved. Its packages are installed again ..." && $(BIN)/python -m venv $(VENV))
 	@sed -n '/^uv==/,/# via/p' requirements.txt > $(VENV)/uv.txt && $(PIP) install --quiet --require-hashes -r $(VENV)/uv.txt

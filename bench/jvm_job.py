@@ -27,7 +27,7 @@ def _job_class(lake: Lake) -> Any:
     classes, source = lake.home / "jvm_job", Path(__file__).with_name("StreamingJob.java")
     jars = Path(pyspark.__file__).with_name("jars")
     subprocess.run(
-        ["javac", "--release", "17", "-proc:none", "-cp", f"{jars}/*", "-d", classes, source], check=True
+        ["javac", "--release", "25", "-proc:none", "-cp", f"{jars}/*", "-d", classes, source], check=True
     )
     jar = Path(shutil.make_archive(str(classes), "zip", classes)).rename(classes.with_suffix(".jar"))
     lake.spark.sql(f"add jar '{jar}'")

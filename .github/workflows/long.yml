@@ -34,11 +34,18 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-python@v5
         with:
-          python-version-file: .python-version
+          # make takes the one of .python-version. The others are for older Sparks and for the wheel.
+          python-version: |
+            3.11
+            3.15
+            3.14
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: "25"
+          # The last one is the default. Older Sparks need Java 17.
+          java-version: |
+            17
+            25
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

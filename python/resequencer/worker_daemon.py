@@ -1,7 +1,7 @@
 """The daemon that starts the Python workers of an embedded Spark (`spark.python.daemon.module`).
 
 Spark puts the pyspark and py4j archives and a jar first on the workers' path. Modules in archives are
-compiled at every import, and Python 3.11 rereads the archives' indexes for each package before every task.
+compiled at every import, and Python rereads the archives' indexes before every task.
 This module runs pyspark's own daemon without those archives.
 """
 

@@ -75,8 +75,8 @@ def test_make_run_and_make_test_beside_a_busy_process(clone):
             busy.kill()
 
 
-def new_environment(folder):
-    call(folder, sys.executable, "-m", "venv", ".venv")
+def new_environment(folder, python=sys.executable):
+    call(folder, python, "-m", "venv", ".venv")
     return folder / ".venv/bin"
 
 
@@ -92,7 +92,7 @@ def first_run(commands, folder):
 
 @pytest.mark.parametrize("source", ["wheel", "git_url"])
 def test_pip_installs_all_that_a_first_run_needs(clone, tmp_path, source):
-    commands = new_environment(tmp_path)
+    commands = new_environment(tmp_path, "python3.15" if source == "wheel" else sys.executable)
     requirement = f"git+{clone.as_uri()}"
     if source == "wheel":
         call(tmp_path, commands / "pip", "wheel", "--no-deps", clone)
@@ -125,9 +125,9 @@ def test_the_command_runs_beside_dbt_databricks(clone, tmp_path):
     first_run(commands, tmp_path)
 
 
-def test_the_manual_installs_dbt_core_1_12(clone, tmp_path):
+def test_the_manual_installs_the_newest_dbt_core(clone, tmp_path):
     commands = new_environment(tmp_path)
-    (script,) = (one for one in blocks(read("docs/ledger/deployment.md"), "sh") if "1.12" in one)
+    (script,) = (one for one in blocks(read("docs/ledger/deployment.md"), "sh") if "uv pip" in one)
     call(clone, "bash", "-ec", f'. "$0"\n{script}', commands / "activate")
-    assert "Version: 1.12." in call(tmp_path, commands / "pip", "show", "dbt-core")
+    assert re.search(r"Version: 1\.12\.[1-9]", call(tmp_path, commands / "pip", "show", "dbt-core"))
     first_run(commands, tmp_path)

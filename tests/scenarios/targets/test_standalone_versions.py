@@ -2,17 +2,14 @@
 
 import os
 import re
-import shutil
 import subprocess
 
 import pytest
 import yaml
-from tests.support.environments import ROOT, environment_with
+from tests.support.environments import OLDER_DBT, ROOT, environment_with, spark_variables
 from tests.support.every_macro import write_models
 from tests.support.java import FEW_ROWS, SHORT_LIFE
 from tests.support.user_project import PACKAGE, merged_by
-
-from resequencer.setup.maven import download
 
 # From Spark 3.5.6 on, Delta 3.3.2 cannot run dbt's `create or replace table` (delta-io/delta#4671).
 JARS = {
@@ -51,18 +48,13 @@ def run_tests(commands, *selection, java=f"{SHORT_LIFE} {FEW_ROWS}", **variables
 
 
 def with_adapter(name):
-    return environment_with(ADAPTERS[name], "dbt-core~=1.11.0", "pyspark==4.1.3", "filelock", "pytest")
+    return environment_with(ADAPTERS[name], OLDER_DBT, "pyspark==4.1.3", "filelock", "pytest")
 
 
 @pytest.mark.parametrize(("version", "file_format"), JARS)
-def test_the_macros_run_on_stock_dbt_spark(tmp_path, version, file_format):
-    commands = environment_with(
-        "dbt-core~=1.11.0", "dbt-spark==1.11.0", f"pyspark=={version}", "filelock", "pytest"
-    )
-    (ivy,) = commands.parent.glob("lib/*/site-packages/pyspark/jars/ivy-*.jar")
-    # Delta 4 has many dependencies. Spark's own jars come first on the class path.
-    is_transitive = version.startswith("4")
-    download(shutil.which("java"), ivy, JARS[version, file_format], tmp_path, is_transitive, settings=None)
+def test_the_macros_run_on_stock_dbt_spark(version, file_format):
+    dbt = OLDER_DBT if version < "4" else "dbt-core~=1.12.0"
+    commands = environment_with(dbt, "dbt-spark~=1.11.0", f"pyspark=={version}", "filelock", "pytest")
     # These tests create and merge tables. Iceberg's catalog has no views.
     selection = [
         "tests/standalone",
@@ -78,14 +70,16 @@ def test_the_macros_run_on_stock_dbt_spark(tmp_path, version, file_format):
         *selection,
         **java,
         RESEQUENCER_TEST_FORMAT=file_format,
-        SPARK_DIST_CLASSPATH=f"{tmp_path}/*",
+        **spark_variables(commands, JARS[version, file_format]),
     )
 
 
 @pytest.mark.parametrize("adapter", ADAPTERS)
 def test_the_macros_run_through_another_adapter(adapter):
     file = "tests/standalone/on_another_adapter.py"
-    run_tests(with_adapter(adapter), file, RESEQUENCER_TEST_FORMAT="delta", RESEQUENCER_TEST_ADAPTER=adapter)
+    commands = with_adapter(adapter)
+    spark = spark_variables(commands, ["io.delta:delta-spark_4.1_2.13:4.4.0"])
+    run_tests(commands, file, RESEQUENCER_TEST_FORMAT="delta", RESEQUENCER_TEST_ADAPTER=adapter, **spark)
 
 
 def test_dbt_v2_compiles_the_same_sql(tmp_path):

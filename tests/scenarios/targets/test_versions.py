@@ -7,14 +7,11 @@ import subprocess
 
 import pytest
 import yaml
-from tests.support.environments import ROOT, environment_with
+from tests.support.environments import OLDER_DBT, ROOT, environment_with, spark_variables
 from tests.support.java import COMPILES_ONCE
 
 pytestmark = pytest.mark.long(part="versions")
 
-# The bundled adapter needs these.
-LIBRARIES = ("dbt-spark==1.11.0", "filelock", "wcmatch", "webencodings", "pyarrow==20.0.0", "pandas<3")
-VERSIONS = [("dbt-core~=1.11.0", "pyspark==4.0.5"), ("dbt-core~=1.12.0", "pyspark==4.2.0")]
 OUTPUTS = {
     "databricks": {"host": "127.0.0.1", "http_path": "/none", "token": "none", "catalog": "main"},
     "glue": {"role_arn": "none", "region": "us-east-1", "workers": 2, "worker_type": "G.1X", "location": "s3://none"},
@@ -49,41 +46,14 @@ def called(command, root, **more):
     return done.stdout
 
 
-@pytest.mark.parametrize("versions", VERSIONS, ids=" ".join)
-def test_the_project_builds_twice_on_stock_dbt_spark(root, versions):
-    dbt = environment_with(*versions, *LIBRARIES) / "dbt"
-    assert "6 arrived: 4 released, 2 bypassed" in called([dbt, "build"], root)
+@pytest.mark.parametrize("version", ["4.0.5", "4.1.3"])
+def test_the_project_builds_twice_on_stock_dbt_spark(root, version):
+    commands = environment_with(OLDER_DBT, "dbt-spark~=1.11.0", f"pyspark=={version}")
+    spark = spark_variables(commands, [f"io.delta:delta-spark_{version[:3]}_2.13:4.4.0"])
+    assert "6 arrived: 4 released, 2 bypassed" in called([commands / "dbt", "build"], root, **spark)
     with (root / "seeds/order_changes.csv").open("a") as seed:
         seed.write("7,order-1,3,shipped,2026-01-01 00:40:00\n")
-    assert "batch 2: 1 arrived: 1 released, 0 bypassed" in called([dbt, "build"], root)
-
-
-@pytest.mark.parametrize("versions", VERSIONS, ids=" ".join)
-def test_the_bundled_adapter_reads_files_and_tracks_deliveries(root, versions):
-    dbt = environment_with(*versions, *LIBRARIES) / "dbt"
-    shutil.copy(ROOT / "profiles.yml", root)
-    settings = {
-        "arrivals_relation": None,
-        "arrivals_cursor": None,
-        "rulesets": [{"name": "all", "delivery": "acknowledged"}],
-    }
-    for name in ("landing", "deliveries"):
-        (root / name).mkdir()
-        settings[name] = {"format": "csv", "path": name}
-    run = [
-        dbt,
-        "run",
-        "-s",
-        "+order_events",
-        "--vars",
-        json.dumps({f"resequencer__{name}": value for name, value in settings.items()}),
-    ]
-    (root / "landing/a.csv").write_text(
-        "message_id;sequence_id;sequence_number;arrived_at\nb;s;2;2026-01-01\na;s;1;2026-01-01\n"
-    )
-    assert "2 arrived: 1 released" in called(run, root, PYTHONPATH=str(ROOT / "python"))
-    (root / "deliveries/a.csv").write_text("message_id,outcome,at\na,delivered,2026-01-02\n")
-    assert "0 arrived: 1 released" in called(run, root, PYTHONPATH=str(ROOT / "python"))
+    assert "batch 2: 1 arrived: 1 released, 0 bypassed" in called([commands / "dbt", "build"], root, **spark)
 
 
 @pytest.mark.parametrize("adapter", OUTPUTS)

@@ -16,7 +16,7 @@ _LOGGING = re.compile(r"-Dlog4j2\.configurationFile=([^\s\",:]+)(?=\s|$)")
 _ON_LINUX = "-XX:+UseTransparentHugePages"
 # Java would print its warnings into the JSON of a command. Missing large pages need no warning.
 _TO_STDERR = "-Xlog:all=off:stdout -Xlog:all=warning,pagesize=error:stderr -XX:+DisplayVMOutputToStderr"
-# Java 17 can crash if a profiler or an agent instruments archived classes.
+# Java can crash if a profiler or an agent instruments archived classes.
 _PROFILER = re.compile(r"FlightRecord|-javaagent|-agentlib|-agentpath")
 # As Java's properties, these are defaults that any setting of the profile replaces.
 _PRIVATE = (
