@@ -83,7 +83,8 @@ resequencer:
         spark.checkpoint.dir: "{{ env_var('RESEQUENCER_HOME', '.resequencer') }}/scratch/checkpoints"
         spark.cleaner.referenceTracking.cleanCheckpoints: "true"
         spark.executor.memory: "{{ env_var('RESEQUENCER_EXECUTOR_MEMORY', '2g') }}"
-        spark.executor.extraJavaOptions: "-XX:-DontCompileHugeMethods -Xss64m"
+        # With Java's own limits, a deep or long XML document would match no path.
+        spark.executor.extraJavaOptions: "-XX:-DontCompileHugeMethods -Xss64m -Djdk.xml.maxElementDepth=0 -Djdk.xml.elementAttributeLimit=10000 -Djdk.xml.totalEntitySizeLimit=0 -Djdk.xml.maxGeneralEntitySizeLimit=0"
     # The embedded Spark, for files in S3. With RESEQUENCER_BUCKET, the tables are in that bucket.
     s3:
       <<: *embedded
@@ -106,8 +107,8 @@ resequencer:
         <<: *spark
         # Hadoop ignores the umask of the process. The bundled adapter passes that on itself.
         spark.hadoop.fs.permissions.umask-mode: "{{ env_var('RESEQUENCER_UMASK', '077') }}"
-        # A local Spark listens on loopback only, with authentication. The bundled adapter arranges that itself.
-        spark.driver.defaultJavaOptions: "{{ '-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true' if env_var('RESEQUENCER_SPARK_MASTER', 'local').split('[')[0] == 'local' else '' }}"
+        # A local Spark listens on loopback only, with authentication, and reads deep or long XML. The bundled adapter arranges that itself.
+        spark.driver.defaultJavaOptions: "-Djdk.xml.maxElementDepth=0 -Djdk.xml.elementAttributeLimit=10000 -Djdk.xml.totalEntitySizeLimit=0 -Djdk.xml.maxGeneralEntitySizeLimit=0 {{ '-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true' if env_var('RESEQUENCER_SPARK_MASTER', 'local').split('[')[0] == 'local' else '' }}"
     # A Thrift server (HiveThriftServer2). It runs only SQL.
     thrift:
       type: sparksession

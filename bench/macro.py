@@ -30,6 +30,7 @@ def user_project(folder: Path, model: str, checkout: Path | None = ROOT) -> Path
         (folder / part).mkdir(parents=True)
     if checkout:
         (folder / "dbt_packages/resequencer").symlink_to(checkout / "standalone")
+        (folder / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
     (folder / "dbt_project.yml").write_text(
         "{name: user, profile: resequencer, flags: {send_anonymous_usage_stats: false}}"
     )

@@ -29,6 +29,7 @@ def _build(home: Path, package: Path) -> float:
     for file in ("profiles.yml", "seeds/order_changes.csv", "models/stg_order_changes.sql"):
         shutil.copy(ROOT / "integration_tests" / file, project / file)
     (project / "dbt_packages/resequencer").symlink_to(package)
+    (project / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
 
     blocks = re.findall(r"```yaml\n(.*?)```", (package / "README.md").read_text(), re.DOTALL)
     example = yaml.safe_load(next(block for block in blocks if "stg_order_changes" in block))

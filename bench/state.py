@@ -37,6 +37,7 @@ def of_ruleset(lake: Lake, keys: int, rounds: int, baseline: Path) -> Iterator[M
     projects = {name: user_project(lake.home / name, _CONFIG + _OF_RULESET, None) for name in checkouts}
     for name, checkout in checkouts.items():
         (projects[name] / "dbt_packages/resequencer").symlink_to(checkout)
+        (projects[name] / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
     run = partial(
         lake.dbt, "run", "--select", schema="state", rulesets=[{"name": "bench"}],
         arrivals_relation="default.changes", arrivals_cursor="sequence_number",

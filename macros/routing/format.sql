@@ -68,13 +68,14 @@
         {%- endfor -%}
     {%- elif step < ruleset.format | length -%}
         {%- set operation = ruleset.format[step] -%}
-        {%- set value = namespace(
-            sql=template_expression(operation.template, '') if operation.template is not none else field_expression(operation.field)
-        ) -%}
+        {%- set source = field_expression(operation.field) if operation.template is none
+            else template_expression(operation.template, '') -%}
+        {%- set value = namespace(sql=source) -%}
         {%- for substitution in operation.substitutions -%}
             {%- set value.sql = substitution_expression(value.sql, substitution, on_exit=true) -%}
         {%- endfor -%}
-        {%- do values.update({operation.field: value.sql}) -%}
+        {%- set null_checked = 'if((' ~ source ~ ') is null, null, ' ~ value.sql ~ ')' -%}
+        {%- do values.update({operation.field: null_checked if operation.substitutions else source}) -%}
     {%- endif -%}
     {%- do return(values) -%}
 {%- endmacro %}

@@ -31,6 +31,7 @@
     {#-
         SQL that applies a substitution to a string; null stays null. A repeated group can overflow Java's stack, which no `try` catches.
         With `on_exit`, no run is there to set the record aside, so the substitution is called by reflection, whose errors can be caught.
+        Reflection turns null into the string 'null', so the caller must then check for null. Spark 4.3 cannot interpret it in a lambda.
     -#}
     {%- if substitution is none -%}
         {%- do return(expression) -%}
@@ -38,12 +39,7 @@
     {%- set how = sql_text(substitution.pattern) ~ ', ' ~ sql_text(substitution.replacement) -%}
     {%- set unescaped = modules.re.sub('\\\\.', '_', substitution.pattern) -%}
     {%- if on_exit and modules.re.search('\\)(?:[*+]|\\{\\d+,\\d*\\})(?!\\+)', unescaped) -%}
-        {#- Reflection would turn null into the string 'null'. -#}
-        {%- do return(
-            'transform(array(' ~ expression
-            ~ "), _text -> case when _text is not null then reflect('org.apache.commons.lang3.RegExUtils', 'replaceAll', _text, " ~ how
-            ~ ') end)[0]'
-        ) -%}
+        {%- do return("reflect('org.apache.commons.lang3.RegExUtils', 'replaceAll', " ~ expression ~ ', ' ~ how ~ ')') -%}
     {%- endif -%}
     {%- do return('regexp_replace(' ~ expression ~ ', ' ~ how ~ ')') -%}
 {%- endmacro %}

@@ -22,6 +22,12 @@ PLANS_LESS = {
     "spark.sql.constraintPropagation.enabled", "spark.sql.optimizer.dynamicPartitionPruning.enabled",
     "spark.sql.requireAllClusterKeysForCoPartition", "spark.sql.ui.explainMode",
 }  # fmt: skip
+# These edits let a release run on today's Spark and dbt. None of them changes what it stores.
+FOR_TODAYS_LIBRARIES = {
+    '"<1.12.0"': '"<1.13.0"',
+    "    MacroNamespaceBuilder.build_namespace = build_namespace\n": "",
+    "session, none, none\n": "session, none, none, False\n",
+}
 
 # Runs in the release's folder, with its adapter and its profile. It parses once, since only the clock changes.
 RUN_RELEASE = """
@@ -90,6 +96,9 @@ def unpack(commit: str, folder: Path) -> Path:
     archive = subprocess.run(["git", "archive", commit, *parts], cwd=ROOT, capture_output=True, check=False)
     assert archive.returncode == 0, f"This test needs the whole git history: {archive.stderr!r}"
     subprocess.run(["tar", "-x", "--exclude=*unit_tests.yml"], cwd=folder, input=archive.stdout, check=True)
+    for file in [folder / "dbt_project.yml", *folder.glob("python/dbt/adapters/sparksession/*.py")]:
+        for old, new in FOR_TODAYS_LIBRARIES.items():
+            file.write_text(file.read_text().replace(old, new))
     return folder
 
 

@@ -48,6 +48,7 @@ class UserProject:
             (root / folder).mkdir()
         self.install(PACKAGE)
         project = {"name": "shop", "profile": "shop", "flags": {"send_anonymous_usage_stats": False}}
+        (root / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
         if FILE_FORMAT == "iceberg":
             # Iceberg's catalog has no views.
             project["models"] = {"+materialized": "table", "+file_format": "iceberg"}

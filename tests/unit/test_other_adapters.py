@@ -47,6 +47,7 @@ def test_the_commands_ask_dbt_for_names_only_if_the_project_renames(tmp_path, mo
     package = tmp_path / "dbt_packages/resequencer"
     (package / "models").mkdir(parents=True)
     (package / "dbt_project.yml").write_text("name: resequencer")
+    (tmp_path / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
     (package / "models/resequencer__released.sql").write_text("select 1")
     shutil.copy(ROOT / "profiles.yml", tmp_path)
     monkeypatch.setenv("RESEQUENCER_SCHEMA", "shop")

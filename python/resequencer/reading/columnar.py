@@ -67,7 +67,7 @@ def _as_in_spark(type_: Any) -> Any:
 
 def parquet_rows(file: File, schema: str) -> Iterator[Any]:
     """Yield the rows as Arrow arrays of structs. Digits behind the microseconds are cut."""
-    wanted = to_arrow_schema(StructType.fromJson(json.loads(schema)))
+    wanted = to_arrow_schema(StructType.fromJson(json.loads(schema)), timezone="UTC")
     with file.opened() as stream:
         for batch in pq.ParquetFile(stream, page_checksum_verification=True).iter_batches(batch_size=2000):
             columns = [one.cast(field.type, safe=False) for one, field in zip(batch, wanted, strict=True)]

@@ -99,7 +99,7 @@ def _start_connect(spark: SparkSession, parameters: Mapping[str, str]) -> int:
     # The metastore creates its own tables on first use. Clients cannot alter them.
     spark.sql("show tables").collect()
     session.make_room_for_long_views(parameters)
-    settings = spark._jvm.org.apache.spark.SparkEnv.get().conf()
+    settings = spark._jsc.sc().conf()
     settings.set("spark.connect.grpc.binding.address", "127.0.0.1")
     settings.set("spark.connect.grpc.binding.port", "0")
     service = getattr(

@@ -33,6 +33,7 @@ class TestViewsThatStandAreLeft:
         for folder in ("macros", "standalone/macros"):
             shutil.copytree(Path(__file__).parents[3] / folder, package / "macros" / folder)
         (package / "dbt_project.yml").write_text("name: resequencer")
+        (package.parents[1] / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
 
     @pytest.fixture(scope="class")
     def models(self) -> dict[str, Any]:

@@ -144,6 +144,9 @@ XML_RECORDS: dict[str, list[Any]] = {
     f"\ufeff\n {ORDER}": ["42", " 7 & 8 ", "<b>", "1"],
     '<Order xmlns="urn:orders" number="1"/>': ["1", None, None, None],
     "<Order number='/>'><Party><Id/></Party></Order><!-- end -->": ["/>", None, None, None],
+    # Java's default limits refuse these.
+    f"<Order number='2'>{'&amp;' * 100_001}</Order>": ["2", None, None, None],
+    f"""<Order number='3' {" ".join(f"a{n}=''" for n in range(201))}/>""": ["3", None, None, None],
     # More elements than a parser that calls itself for each could go down.
     f"<Order number='1'>{'<a>' * 100_000}{'</a>' * 100_000}</Order>": ["1", None, None, None],
 }

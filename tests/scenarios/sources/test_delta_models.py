@@ -180,6 +180,7 @@ def test_an_edited_dbt_model_gives_each_row_once(lake, tmp_path):
     for folder in ("models", "dbt_packages"):
         (tmp_path / folder).mkdir()
     (tmp_path / "dbt_packages/resequencer").symlink_to(ROOT)
+    (tmp_path / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
     (tmp_path / "dbt_project.yml").write_text(
         "{name: shop, profile: resequencer, models: {+file_format: delta}, flags: {send_anonymous_usage_stats: false}}"
     )

@@ -31,6 +31,7 @@ TWO_READERS = """
 def project_with(folder, configs):
     root = folder / "shop"
     package = copy_of_project(root / "dbt_packages/resequencer")
+    (root / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
     for test in (ROOT / "tests").glob("*.sql"):
         shutil.copy(test, package / "tests")
     settings = {"name": "shop", "profile": "resequencer", "flags": {"send_anonymous_usage_stats": False}}

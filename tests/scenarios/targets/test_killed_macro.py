@@ -30,6 +30,7 @@ class Shop:
         for folder in ("models", "dbt_packages", "scans"):
             (root / folder).mkdir(parents=True)
         (root / "dbt_packages/resequencer").symlink_to(PACKAGE)
+        (root / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
         (root / "dbt_project.yml").write_text(
             "{name: shop, profile: resequencer, flags: {send_anonymous_usage_stats: false}}"
         )

@@ -40,6 +40,7 @@ def project_with(rulesets, folder):
     for part in ("models", "dbt_packages"):
         (root / part).mkdir(parents=True)
     (root / "dbt_packages/resequencer").symlink_to(ROOT)
+    (root / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
     (root / "dbt_project.yml").write_text(
         "{name: shop, profile: resequencer, flags: {send_anonymous_usage_stats: false}}"
     )

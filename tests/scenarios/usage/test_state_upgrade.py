@@ -21,6 +21,7 @@ def project_root(root, package, arguments):
     for part in ("models", "dbt_packages"):
         (root / part).mkdir(parents=True)
     (root / "dbt_packages/resequencer").symlink_to(package)
+    (root / "packages.yml").write_text("packages: [{local: dbt_packages/resequencer}]")
     (root / "dbt_project.yml").write_text(
         "{name: shop, profile: resequencer, flags: {send_anonymous_usage_stats: false}}"
     )

@@ -14,10 +14,19 @@ _JAVA_OPTIONS = "spark.driver.extraJavaOptions"
 _LOGGING = re.compile(r"-Dlog4j2\.configurationFile=([^\s\",:]+)(?=\s|$)")
 # Large memory pages save a twentieth of Java's time.
 _ON_LINUX = "-XX:+UseTransparentHugePages"
-# Java would print its warnings into the JSON of a command. Missing large pages need no warning.
-_TO_STDERR = "-Xlog:all=off:stdout -Xlog:all=warning,pagesize=error:stderr -XX:+DisplayVMOutputToStderr"
+# Java would print its warnings into the JSON of a command. Missing large pages and a class archive that
+# does not fit need no warning.
+_TO_STDERR = (
+    "-Xlog:all=off:stdout -Xlog:all=warning,pagesize=error,cds*=off,aot*=off:stderr"
+    " -XX:+DisplayVMOutputToStderr"
+)
 # Java can crash if a profiler or an agent instruments archived classes.
 _PROFILER = re.compile(r"FlightRecord|-javaagent|-agentlib|-agentpath")
+# With Java's own limits, a deep or long XML document would match no path. The decoders expand no DTD.
+_XML_LIMITS = (
+    "-Djdk.xml.maxElementDepth=0 -Djdk.xml.elementAttributeLimit=10000"
+    " -Djdk.xml.totalEntitySizeLimit=0 -Djdk.xml.maxGeneralEntitySizeLimit=0"
+)
 # As Java's properties, these are defaults that any setting of the profile replaces.
 _PRIVATE = (
     "-Dspark.driver.bindAddress=127.0.0.1 -Dspark.driver.host=127.0.0.1 -Dspark.authenticate=true"
@@ -44,6 +53,7 @@ def with_java_options(parameters: Mapping[str, str], scratch: Path | None) -> di
     of_profile = parameters.get(_JAVA_OPTIONS, "")
     options = [
         _TO_STDERR,
+        _XML_LIMITS,
         _ON_LINUX if sys.platform == "linux" else "",
         _PRIVATE if is_local(parameters) else "",
     ]
