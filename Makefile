@@ -39,8 +39,8 @@ if_moved = $(shell [ -L $(VENV) -o ! -f $(BIN)/$(1) ] || grep -qF "$$(cd $(BIN) 
 MOVED := $(call if_moved,resequencer)
 .PHONY: $(if $(MOVED),$(READY))
 
-# Changed requirements are installed into the existing environment, unless its Python is too old.
-IS_SUITABLE := import sys; sys.exit(sys.version_info < (3, 14))
+# Changed requirements are installed into the existing environment, unless it has another Python.
+IS_SUITABLE := import sys; sys.exit(sys.version_info[:2] != (3, 14))
 $(READY): requirements.txt pyproject.toml
 	@if ! { $(BIN)/python -m pip --version && $(BIN)/python -c '$(IS_SUITABLE)'; } >/dev/null 2>&1; then \
 		for python in $(or $(PYTHON),python$$(cat .python-version) python3); do \
@@ -48,7 +48,7 @@ $(READY): requirements.txt pyproject.toml
 				&& found=$$python && break; \
 		done; \
 		if [ -z "$$found" ]; then \
-			echo 'No suitable Python found: Python 3.14 or later is needed. Install one (for example with' >&2; \
+			echo 'No suitable Python found: Python 3.14 is needed. Install one (for example with' >&2; \
 			echo '`uv python install`), or name one: `make setup PYTHON=/path/to/python`.' >&2; \
 			exit 1; \
 		fi; \

@@ -34,10 +34,9 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-python@v5
         with:
-          # make takes the one of .python-version. The others are for older Sparks and for the wheel.
+          # make takes the one of .python-version. Older Sparks need the other.
           python-version: |
             3.11
-            3.15
             3.14
       - uses: actions/setup-java@v4
         with:

@@ -75,8 +75,8 @@ def test_make_run_and_make_test_beside_a_busy_process(clone):
             busy.kill()
 
 
-def new_environment(folder, python=sys.executable):
-    call(folder, python, "-m", "venv", ".venv")
+def new_environment(folder):
+    call(folder, sys.executable, "-m", "venv", ".venv")
     return folder / ".venv/bin"
 
 
@@ -92,7 +92,7 @@ def first_run(commands, folder):
 
 @pytest.mark.parametrize("source", ["wheel", "git_url"])
 def test_pip_installs_all_that_a_first_run_needs(clone, tmp_path, source):
-    commands = new_environment(tmp_path, "python3.15" if source == "wheel" else sys.executable)
+    commands = new_environment(tmp_path)
     requirement = f"git+{clone.as_uri()}"
     if source == "wheel":
         call(tmp_path, commands / "pip", "wheel", "--no-deps", clone)

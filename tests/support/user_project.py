@@ -133,7 +133,8 @@ class UserProject:
 
 
 def _messages(result):
-    nodes = getattr(result.result, "results", [])
+    # An operation's result has no node.
+    nodes = [one for one in getattr(result.result, "results", []) if hasattr(one, "node")]
     failed = [
         f"{one.node.name}: {one.message}" for one in nodes if one.message and one.status in ("error", "fail")
     ]
