@@ -337,5 +337,5 @@ def failure_text(result: dbtRunnerResult) -> str:
     texts = [str(result.exception)] if result.exception else []
     for node in getattr(result.result, "results", None) or []:
         if node.message and str(node.status) not in ("success", "pass"):
-            texts.append(f"{node.node.name}: {node.message}")
+            texts.append(f"{node.node.name if hasattr(node, 'node') else 'operation'}: {node.message}")
     return "\n".join(texts)

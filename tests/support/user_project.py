@@ -124,10 +124,10 @@ class UserProject:
     def _note(self, event):
         if event.info.name == "JinjaLogInfo" and COUNTS.match(event.info.msg):
             self.counts.append(event.info.msg)
-        elif event.info.name == "JinjaLogWarning" and OF_ROWS.match(event.info.msg):
-            self.row_warnings.append(event.info.msg)
+        elif event.info.name == "JinjaLogWarning" and OF_ROWS.match(event.data.msg):
+            self.row_warnings.append(event.data.msg)
         elif event.info.name in ("JinjaLogWarning", "JinjaLogInfo", "PrintEvent"):
-            self.log.append(event.info.msg)
+            self.log.append(event.data.msg)
         elif event.info.name == "RunningOperationCaughtError":
             self._operation_error = event.info.msg
 
