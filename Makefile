@@ -53,7 +53,7 @@ $(READY): requirements.txt pyproject.toml
 			exit 1; \
 		fi; \
 		echo "Setting up $(VENV) with $$("$$found" --version); the first time this takes a minute or two ..."; \
-		"$$found" -m venv --clear $(VENV); \
+		rm -rf $(VENV) && "$$found" -m venv $(VENV); \
 	fi
 	@$(if $(MOVED),echo "The clone was copied or moved. Its packages are installed again ..." && $(BIN)/python -m venv $(VENV))
 	@sed -n '/^uv==/,/# via/p' requirements.txt > $(VENV)/uv.txt && $(PIP) install --quiet --require-hashes -r $(VENV)/uv.txt

@@ -10,7 +10,7 @@ import sys
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
-from unittest.mock import MagicMock, Mock
+from unittest.mock import MagicMock, Mock, patch
 
 import jsonschema
 import pytest
@@ -55,6 +55,20 @@ def test_every_command_has_help_with_an_example(call, name):
     assert code == 0
     assert f"example:\n  resequencer {name}" in text
     assert f"[`{name}" in read("docs/reference/commands.md")
+
+
+def test_a_command_finds_the_lake_that_a_dotenv_file_names(call):
+    Path("dbt_project.yml").write_text("name: shop")
+    Path(".env").write_text("RESEQUENCER_HOME=named_lake")
+    with patch.dict(os.environ):
+        os.environ.pop("RESEQUENCER_HOME", None)
+        assert "named_lake has no server" in call("stop")[1]
+
+
+def test_an_export_stays_out_of_the_landing_folder_of_vars_yml(call):
+    Path("dbt_project.yml").write_text("name: shop")
+    Path("vars.yml").write_text("vars: {resequencer__landing: {format: csv, path: in}}")
+    assert "is in the landing folder" in call("export released in/ordered.jsonl")[1]
 
 
 def test_no_command_imports_spark_or_dbt_before_it_needs_them():

@@ -16,7 +16,7 @@ def arguments_of(program):
 def test_the_script_installs_the_tested_versions():
     (arguments,) = arguments_of("pip")
     wanted = [Requirement(word) for word in arguments[1:] if not word.startswith("-")]
-    tested = {one.name for one in wanted if version(one.name) in one.specifier}
+    tested = {one.name for one in wanted if "parser" not in one.name and version(one.name) in one.specifier}
     assert tested == {"dbt-core", "dbt-spark", "pyspark"}
 
 

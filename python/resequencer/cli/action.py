@@ -19,7 +19,7 @@ import yaml
 
 from resequencer.cli.arguments import Parser
 from resequencer.cli.invoking import as_argument
-from resequencer.cli.project import link_package
+from resequencer.cli.project import link_package, project_variables
 from resequencer.landing import land, local_folder
 
 NUMBERED = {"skip": True, "gap_fill": True, "drop": True, "resend": True, "reset": True, "resume": False}
@@ -51,19 +51,17 @@ class ActionError(Exception):
 
 
 def place_of_actions(project: Path) -> dict[str, Any]:
-    """Read the setting `resequencer__actions` from a project's dbt_project.yml.
+    """Read the setting `resequencer__actions` from a project's variables.
 
     Raises:
         ActionError: the project does not exist, or the setting is missing.
     """
     try:
-        text = (project / "dbt_project.yml").read_text(encoding="utf-8")
+        setting = project_variables(project).get("resequencer__actions")
     except OSError as error:
         raise ActionError("Run this from the project's root, where dbt_project.yml is.") from error
-    try:
-        setting = ((yaml.safe_load(text) or {}).get("vars") or {}).get("resequencer__actions")
-    except (yaml.YAMLError, AttributeError) as error:
-        raise ActionError("dbt_project.yml is not valid. `dbt parse` shows the mistake.") from error
+    except (yaml.YAMLError, AttributeError, TypeError) as error:
+        raise ActionError("The project's settings are not valid. `dbt parse` shows the mistake.") from error
     if not isinstance(setting, dict):
         raise ActionError(
             "dbt_project.yml does not set resequencer__actions. "

@@ -24,7 +24,7 @@ from resequencer.cli.invoking import common_arguments
 from resequencer.cli.project import prepare_project
 
 LOOK_MACRO = "log_new_work"
-CONFIGURATION = (Path("dbt_project.yml"), Path("profiles.yml"))
+CONFIGURATION = (Path("dbt_project.yml"), Path("vars.yml"), Path("profiles.yml"))
 LONGEST_WAIT_SECONDS = 300.0
 RUNS_BETWEEN_COLLECTIONS = 10
 # Part of the warning about files that a run left unread (macro warn_of_unread_files).

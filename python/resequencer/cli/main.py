@@ -8,6 +8,8 @@ from difflib import get_close_matches
 from importlib import import_module
 from importlib.metadata import version
 
+from dotenv import find_dotenv, load_dotenv
+
 from resequencer.cli.arguments import CommandError
 from resequencer.extras import missing_extra
 from resequencer.setup.environment import EnvironmentProblemError
@@ -63,6 +65,8 @@ def _run(name: str, arguments: Sequence[str]) -> int:
     # After a reader such as `head` has left, dbt's logger would print a traceback for each line.
     logging.raiseExceptions = False
     try:
+        # dbt loads this file on import. By then a command would have chosen its lake and its server.
+        load_dotenv(find_dotenv(usecwd=True))
         # Only the chosen module is imported, because dbt and pyspark take seconds.
         code: int = import_module(f"resequencer.cli.{name}").main(arguments)
         sys.stdout.flush()

@@ -72,16 +72,23 @@ def is_lean(for_dbt: Sequence[str]) -> bool:
     return bool(variables.get("resequencer__lean"))
 
 
+def project_variables(project: Path) -> dict[str, Any]:
+    """The variables of vars.yml or dbt_project.yml. dbt refuses a project that has them in both."""
+    files = [*project.glob("vars.yml"), project / "dbt_project.yml"]
+    found = ((yaml.safe_load(file.read_bytes()) or {}).get("vars") for file in files)
+    variables: dict[str, Any] = next(filter(None, found), {})
+    return {**variables, **(variables.get("resequencer") or {})}
+
+
 def _variables(project: Path) -> dict[str, Any]:
     try:
-        variables = yaml.safe_load((project / "dbt_project.yml").read_text(encoding="utf-8"))["vars"]
-        return {**variables, **(variables.get("resequencer") or {})}
-    except OSError, yaml.YAMLError, KeyError, TypeError:
-        return {}
+        return project_variables(project)
+    except OSError, yaml.YAMLError, AttributeError, TypeError:
+        return {}  # dbt reports the mistake
 
 
 def input_paths() -> list[str]:
-    """The paths and globs from which dbt_project.yml reads messages, outcomes, actions and subscriptions."""
+    """The paths and globs from which the project reads messages, outcomes, actions and subscriptions."""
     from jinja2 import TemplateError
     from jinja2.sandbox import SandboxedEnvironment
 

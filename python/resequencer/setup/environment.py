@@ -24,9 +24,9 @@ JAVA = 25
 """The major version of Java that the embedded Spark runs on."""
 
 JAVA_REMEDY = (
-    "Install one: Debian or Ubuntu: `apt-get install openjdk-25-jre-headless` as root; Fedora: `dnf"
-    " install java-25-openjdk-headless`; macOS: `brew install openjdk@25`.\nWhere several are installed,"
-    " set JAVA_HOME to the one to use."
+    "Install Temurin 25 from adoptium.net, or your system's package if it has one, such as"
+    " `apt-get install openjdk-25-jre-headless` or `brew install openjdk@25`."
+    "\nWhere several are installed, set JAVA_HOME to the one to use."
 )
 """The advice that is printed if no suitable Java is found."""
 
@@ -83,16 +83,11 @@ def ensure_java() -> str:
     Raises EnvironmentProblemError if no suitable Java is found and none can be installed.
     """
     problem = java_problem()
-    if problem is not None:
-        if not can_install_packages():
-            raise EnvironmentProblemError(f"{problem}\n{JAVA_REMEDY}")
+    if problem is not None and can_install_packages():
         install_package(f"openjdk-{JAVA}-jre-headless")
         problem = java_problem()
     if problem is not None:
-        raise EnvironmentProblemError(
-            f"{problem}\nInstalling one did not help. If another Java comes first in PATH, set JAVA_HOME"
-            " (Debian keeps them under /usr/lib/jvm)."
-        )
+        raise EnvironmentProblemError(f"{problem}\n{JAVA_REMEDY}")
     return f"Java: {java_command()}"
 
 

@@ -95,7 +95,5 @@ def test_the_script_for_ci_builds_the_project_and_its_site(root):
     (script,) = [block for block in blocks(read("docs/ledger/operations.md"), "sh") if "dbt deps" in block]
     profile = root / "profiles.yml"
     profile.write_text(profile.read_text().replace("# spark.jars.packages", "spark.jars.packages"))
-    # Later releases of dbt's parser download a binary from outside the package index.
-    (root / "constraints.txt").write_text("dbt-core-experimental-parser==2.0.0a4")
-    assert "6 arrived: 4 released" in output_of(f"export PIP_CONSTRAINT=constraints.txt\n{script}", root)
+    assert "6 arrived: 4 released" in output_of(script, root)
     assert "model.resequencer_integration_tests.order_events" in (root / "artifacts/lineage.html").read_text()

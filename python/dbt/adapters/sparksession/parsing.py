@@ -41,6 +41,7 @@ def _users_files(loader: Any) -> Iterator[Path]:
     for name, project in loader.all_projects.items():
         root = Path(project.project_root)
         yield root / "dbt_project.yml"
+        yield from root.glob("vars.yml")
         for folder in project.model_paths if name == "resequencer" else project.all_source_paths:
             found = (root / folder).rglob("*")
             yield from (file for file in found if file.suffix in (".sql", ".yml", ".yaml") and file.is_file())
