@@ -131,9 +131,7 @@ def test_a_copy_of_the_location_root_stops_the_run(configured, tmp_path):
         "resequencer__ledger",
     }
     copy = shutil.copytree(configured.tables, tmp_path / "copy")
-    with patch.dict(
-        configured.project.manifest.flat_graph["nodes"][LEDGER]["config"], location_root=str(copy)
-    ):
+    with patch.dict(configured.project.manifest.nodes[LEDGER].config._extra, location_root=str(copy)):
         assert f"has been copied or moved to file:{copy}" in configured.project.start_error()
 
 
