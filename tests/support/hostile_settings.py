@@ -8,6 +8,6 @@ SETTINGS = {
     "columns": COLUMNS,
     "max_undecodable": 1_000_000,
     "rulesets": [
-        {"name": "all", "set_properties": {"line": "##body##/##t##"}, "format": [{"field": "body", "substitution": "s/(b)ody/$1/"}]}
+        {"name": "all", "start": 1, "set_properties": {"line": "##body##/##t##"}, "format": [{"field": "body", "substitution": "s/(b)ody/$1/"}]}
     ],
 }  # fmt: skip
