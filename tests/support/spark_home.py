@@ -27,7 +27,7 @@ def spark_settings(home: Path) -> dict[str, str]:
         "spark.master": "local[2]",
         "spark.driver.memory": "1g",
         "spark.driver.extraJavaOptions": (
-            f"{COMPILES_ONCE} -Xms1g -Xmn400m -Xss64m"  # statements are deeply nested
+            f"{COMPILES_ONCE} -Xms1g -Xmn400m -Xss64m -Djdk.xml.maxElementDepth=0"  # statements and XML are deep
             f" -Dderby.stream.error.file={home}/derby.log -Dlog4j2.configurationFile={_LOGGING}"
         ),
         "spark.hadoop.javax.jdo.option.ConnectionURL": metastore,
