@@ -36,7 +36,5 @@
     {%- if store == 'delta' and 'delta.dataSkipping' not in resequencer.model_code() and 'liquid_clustered_by' not in written -%}
         {%- do options.update({'delta.dataSkippingStatsColumns': filtered | unique | join(',')}) -%}
     {%- endif -%}
-    {#- Each run adds a file, and each later run would open it. -#}
-    {%- do options.update({'delta.autoOptimize.autoCompact': 'true'}) if store == 'delta' -%}
     {%- do return(dict(layout, options=options) if options else layout) -%}
 {%- endmacro %}
