@@ -15,7 +15,7 @@
 {% macro _layout_of_verdicts(store, rule) -%}
     {#-
         The configs that keep runs fast as the table grows. Table properties are given as `options`,
-        because the config tblproperties would replace those of the user's project.
+        because the config tblproperties would replace those of the user's project. dbt 2 refuses `options`, so it gets none.
     -#}
     {%- set names, written = resequencer.verdict_names(rule.prefix), resequencer.configs_in_model() -%}
     {%- set filtered = [names.run, names.settled_run, names.settled_at] -%}
@@ -36,5 +36,5 @@
     {%- if store == 'delta' and 'delta.dataSkipping' not in resequencer.model_code() and 'liquid_clustered_by' not in written -%}
         {%- do options.update({'delta.dataSkippingStatsColumns': filtered | unique | join(',')}) -%}
     {%- endif -%}
-    {%- do return(dict(layout, options=options) if options else layout) -%}
+    {%- do return(dict(layout, options=options) if options and dbt_version.startswith('1.') else layout) -%}
 {%- endmacro %}
