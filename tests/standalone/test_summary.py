@@ -276,6 +276,6 @@ def test_the_summary_changes_no_result(user, session_settings, names, seed, step
             one.compare((number, step), queries, wanted.get(one.name))
         if step in ("nothing", "optimize") and number and steps[number - 1] not in (*KILLS, "race"):
             readers = [one.node.compiled_code for one in results]
-            assert all(READS_SUMMARY in query for query in readers) or not all(
-                one.runs[-1] for one in histories
-            ), (number, step)
+            # Only a run with new rows reads a summary, or replaces an outdated one.
+            has_rows = all(rows for one in histories for rows in one.runs[-2:])
+            assert all(READS_SUMMARY in query for query in readers) or not has_rows, (number, step)
