@@ -151,7 +151,7 @@ final as (
         component,
         explode(aggregate(
             array(),
-            {% call fold_in_parts('turns', 'before', 'box_life', finished) %}
+            {% call fold_in_parts('turns', 'before', row_fields().box_life, finished) %}
                 (state, turn) -> {{ progressed }}
             {% endcall %},
             (whole, unused) -> whole,
