@@ -115,6 +115,12 @@
     {%- do return(false) -%}
 {%- endmacro %}
 
+{% macro overtaken_error() -%}
+    {%- do return(resequencer.sql_text(
+        'Another run has written ' ~ model.name ~ ' since this one began, so this one has changed nothing. Fix: run it again.'
+    )) -%}
+{%- endmacro %}
+
 {% macro stored_twice_error() -%}
     {%- do return(
         model.name ~ ' stores a key twice, which the config incremental_predicates can cause.'

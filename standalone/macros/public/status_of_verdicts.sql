@@ -55,5 +55,5 @@
         and not (resequencer.has_pre_hook() or resequencer.is_partial_run()) -%}
     {%- if not (is_read_now and resequencer.has_summary(relation)) -%}{%- do return(none) -%}{%- endif -%}
     {%- set layout = resequencer.layout_of_summary(stored.sequence, stored.names, stored.columns) -%}
-    {%- do return(resequencer.valid_summary(relation, layout, resequencer.size_of_model(relation, stored.names).run)) -%}
+    {%- do return(resequencer.valid_summary(relation, layout, resequencer.size_of_model(relation, stored.names.run).run)) -%}
 {%- endmacro %}

@@ -53,7 +53,9 @@
         {%- do merged.append(resequencer.metric_of_commit(details, 'numTargetRows' ~ kind)) -%}
     {%- endfor -%}
 
-    {%- if modules.re.fullmatch(keeps_rows, operation or '') or (operation == 'MERGE' and merged == [0, 0, 0]) -%}
+    {%- set is_empty = (operation == 'MERGE' and merged == [0, 0, 0])
+        or (operation == 'WRITE' and mode == ['Append'] and resequencer.metric_of_commit(details, 'numFiles') == 0) -%}
+    {%- if modules.re.fullmatch(keeps_rows, operation or '') or is_empty -%}
         {%- do return(none) -%}
     {%- endif -%}
     {%- set is_append = (operation in ['WRITE', 'STREAMING UPDATE'] and mode == ['Append']) or operation == 'COPY INTO'

@@ -36,18 +36,19 @@
     {%- if summary | length < keys | length or not written.operation.endswith('AS SELECT') -%}{%- do return(none) -%}{%- endif -%}
     {%- if summary.layout != layout or summary.run > newest_run -%}{%- do return(none) -%}{%- endif -%}
 
-    {#- Each run is one merge. A merge by hand would be one too many. -#}
+    {#- Each run is one merge or one append. Such a commit by hand would be one too many. -#}
     {%- set later_runs = newest_run - summary.run -%}
     {%- set commits = resequencer.commits_since(model_table, [summary.version, summary.time], later_runs + 2).commits -%}
-    {%- if commits is none or commits | map(attribute='operation') | list != ['MERGE'] * later_runs -%}{%- do return(none) -%}{%- endif -%}
+    {%- if commits is none or commits | length != later_runs -%}{%- do return(none) -%}{%- endif -%}
+    {%- for commit in commits if commit.operation != 'MERGE' and commit.effect != 'append' -%}{%- do return(none) -%}{%- endfor -%}
     {%- do return(dict(
         summary, rows=table ~ ' version as of ' ~ own_commits[0].mark[0],
         row_count=resequencer.metric_of_commit(written.details, 'numOutputRows') or 0
     )) -%}
 {%- endmacro %}
 
-{% macro replace_summary(query, mark, layout, run, contents, model_rows) -%}
-    {#- For a post-hook. `mark` is the model's newest commit from before `run` was looked up. -#}
+{% macro replace_summary(query, format, newest, mark) -%}
+    {#- For a post-hook. `newest` is the size_of_model, and `mark` is the model's newest commit from before that. -#}
     {%- set table, folder = resequencer.summary_table(this), config.get('location_root') -%}
     {#-
         The table is created empty, because the files of a killed first write would block its folder.
@@ -58,7 +59,7 @@
     {%- set statement -%}
         create or replace table {{ table }} using delta
         tblproperties (
-            'resequencer.summary' = '{{ ([run] + mark + [layout, contents, model_rows]) | join(' ') }}',
+            'resequencer.summary' = '{{ ([newest.run] + mark + [format.layout, format.contents, newest.table_rows]) | join(' ') }}',
             'delta.dataSkippingNumIndexedCols' = '0'
         )
         as {{ query }}

@@ -46,6 +46,11 @@
     struct({{ items | join(', ') }})
 {%- endmacro %}
 
+{% macro numbered_struct(values) -%}
+    {#- A table cannot store every name in a struct. A union matches the fields by their order. -#}
+    struct({% for sql in values %}{{ sql }} as part_{{ loop.index }}{{ ', ' if not loop.last }}{% endfor %})
+{%- endmacro %}
+
 {% macro struct_or_null(fields) -%}
     {% if fields %}{{ resequencer.struct_of(fields) }}{% else %}boolean(null){% endif %}
 {%- endmacro %}

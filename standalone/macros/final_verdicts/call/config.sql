@@ -13,28 +13,17 @@
 {%- endmacro %}
 
 {% macro _layout_of_verdicts(store, rule) -%}
-    {#-
-        The configs that keep runs fast as the table grows. Table properties are given as `options`,
-        because the config tblproperties would replace those of the user's project. dbt 2 refuses `options`, so it gets none.
-    -#}
+    {#- The configs that keep runs fast as the table grows. -#}
     {%- set names, written = resequencer.verdict_names(rule.prefix), resequencer.configs_in_model() -%}
-    {%- set filtered = [names.run, names.settled_run, names.settled_at] -%}
     {#- Delta refuses statistics for a partition column, and for a column that a select around the macro leaves out. -#}
-    {%- set times = [rule.loaded_at, resequencer.model_is_bare_call() and rule.arrived_at] -%}
+    {%- set times, plain_times = [rule.loaded_at, resequencer.model_is_bare_call() and rule.arrived_at], [] -%}
     {%- for sql in times | select if 'partition_by' not in written and modules.re.fullmatch('(?i)(?!current_)[a-z_]\\w*', sql) -%}
-        {%- do filtered.append(sql) -%}
+        {%- do plain_times.append(sql) -%}
     {%- endfor -%}
 
-    {%- set layout, options = {} if 'liquid_clustered_by' in written else {'partition_by': names.verdict}, {} -%}
-    {%- if store == 'iceberg' -%}
-        {#- Iceberg's statistics cost little, but cover only the first 100 columns. -#}
-        {%- for name in filtered[:3] -%}{%- do options.update({'write.metadata.metrics.column.' ~ name: 'full'}) -%}{%- endfor -%}
-    {%- elif not written | select('in', ['file_format', 'predicates', 'target_alias']) | list -%}
+    {%- set layout = {} if 'liquid_clustered_by' in written else {'partition_by': names.verdict} -%}
+    {%- if store != 'iceberg' and not written | select('in', ['file_format', 'predicates', 'target_alias']) | list -%}
         {%- do layout.update(incremental_predicates=['DBT_INTERNAL_DEST.' ~ names.verdict ~ " = 'pending'"]) -%}
     {%- endif -%}
-    {#- Statistics for all columns would take a fifth of a large run. -#}
-    {%- if store == 'delta' and 'delta.dataSkipping' not in resequencer.model_code() and 'liquid_clustered_by' not in written -%}
-        {%- do options.update({'delta.dataSkippingStatsColumns': filtered | unique | join(',')}) -%}
-    {%- endif -%}
-    {%- do return(dict(layout, options=options) if options and dbt_version.startswith('1.') else layout) -%}
+    {%- do return(dict(layout, **resequencer.statistics_config(store, [names.run, names.settled_run, names.settled_at], plain_times))) -%}
 {%- endmacro %}

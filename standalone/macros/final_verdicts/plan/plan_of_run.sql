@@ -14,7 +14,7 @@
           is_idle         whether the run has nothing to write. If it only `may_be_idle`, the query must find that out
           is_small        whether the run is known to have so few rows that one task is quickest
           timers_hash     see idle_run.sql
-          summary         the summary_for_runs, if the query can read it in place of the model's older rows
+          summary         the valid_summary, if the query can read it in place of the model's older rows
           has_upkeep      whether the post-hook should compact the model or write its summary
     -#}
     {%- do resequencer.allow_deep_query() -%}
@@ -81,13 +81,12 @@
         A query that compares the loads itself would repeat that for the summary, which costs more than the summary saves.
     -#}
     {%- if not (resequencer.has_upkeep() and rule.is_as_parsed) -%}{%- do return({}) -%}{%- endif -%}
-    {%- set run, is_allowed = stored.run + 1, resequencer.can_have_summary() -%}
-    {%- set exists = is_allowed and resequencer.has_summary(this) -%}
-    {%- set summary = resequencer.summary_for_runs(rule, names, types, stored.run) if exists and stored.run else none -%}
+    {%- set upkeep = resequencer.upkeep_after_run(
+        resequencer.format_of_summary(rule, names, types), stored.run, stored.run + 1, cursor.model_rows or stored.table_rows
+    ) -%}
     {%- do return({
-        'readable': none if resequencer.has_pre_hook() or cursor.open_loads or stored.reopened_count else summary,
-        'has_upkeep': resequencer.is_compaction_due(run)
-            or (is_allowed and resequencer.is_summary_due(exists, summary, run, cursor.model_rows or stored.table_rows)),
+        'readable': none if resequencer.has_pre_hook() or cursor.open_loads or stored.reopened_count else upkeep.summary,
+        'has_upkeep': upkeep.is_due,
     }) -%}
 {%- endmacro %}
 

@@ -58,8 +58,7 @@
             {{ names.settled_run }} as settled_run
         from {{ this }}
         where if({{ names.run }} > {{ plan.run }}{{ ' or ' ~ names.reason ~ " = 'reopened'" if plan.summary }}, raise_error(
-            {{ resequencer.sql_text('Another run has written ' ~ model.name ~ ' since this one began, so this one has changed nothing.') }}
-            || ' Fix: run it again.'
+            {{ resequencer.overtaken_error() }}
         ), true)
 
     ),

@@ -10,14 +10,8 @@
     {%- set names, cursor, run = plan.names, plan.cursor, plan.run + 1 -%}
     {%- set rows = '_open_rows' if plan.exists else '_guarded_rows' if plan.is_guarded else '_valid_rows' -%}
     {%- set judged = '_timed_rows' if rule.overrides else rows -%}
-    {%- set judged = judged ~ '\n        where is_open or number is not null' if plan.exists else judged %}
-    -- This is run {{ run }} of final verdicts. {{ resequencer._note_on_run(rule, plan) }}
-    {%- if plan.is_small %}
-    -- The run has few rows.
-    {%- endif %}
-    {%- if plan.has_upkeep %}
-    -- Upkeep is due after this run.
-    {%- endif %}
+    {%- set judged = judged ~ '\n        where is_open or number is not null' if plan.exists else judged -%}
+    {{ resequencer.note_for_hooks(run, 'final verdicts', plan.has_upkeep, plan.is_small) }} {{ resequencer._note_on_run(rule, plan) }}
     select * from (
     with {{ resequencer.read_rows(relation, rule, plan) }}
 
@@ -82,9 +76,8 @@
         {%- set type = {names.settled_at: 'timestamp', names.lateness_ms: 'bigint'}.get(name) -%}
         {%- do added.append(type ~ '(null) as ' ~ name if type else name) -%}
         {%- do added.append(names.sort_key) if name == names.number and plan.rule.is_sorted -%}
-    {%- endfor %}
-    -- This is run {{ plan.run + 1 }} of final verdicts. It has no new row, and no pending row can change.
-    -- The run has few rows.
+    {%- endfor -%}
+    {{ resequencer.note_for_hooks(plan.run + 1, 'final verdicts', false, true) }} It has no new row, and no pending row can change.
     select input_row.*, added.*
     from (select {{ plan.schema.input_row }} as input_row from {{ plan.relation }} where false)
     cross join (select {{ added | join(', ') }} from {{ this }}) as added

@@ -7,7 +7,7 @@
     {%- set named = resequencer.named_model(name, own.get('node')) -%}
     {%- set rule = resequencer.ordering_rule(named.table, **named.arguments) -%}
     {%- set names = resequencer.verdict_names(rule.prefix, is_sorted=true) -%}
-    {%- set run = own.get('run') or resequencer.size_of_model(named.table, names).run -%}
+    {%- set run = own.get('run') or resequencer.size_of_model(named.table, names.run).run -%}
 
     {#- The pending rows of a run that has written nothing belong to an earlier run. -#}
     {%- set all_kinds = resequencer._rows_of_run(named.table, rule, names, run, own.get('is_small')) -%}

@@ -1,16 +1,15 @@
 {% macro write_summary(rule, names, types, newest, mark, summary) -%}
     {#-
-        Replaces the model's summary by one that ends at the `newest` run. `summary` is the summary_for_runs, which it continues.
+        Replaces the model's summary by one that ends at the `newest` run. It continues the valid `summary`, if there is one.
         The rule must have the model's types.
     -#}
-    {%- set layout, contents = resequencer.layout_of_summary(rule.sequence, names, types), resequencer.contents_of_summary(rule, names) -%}
     {%- set stored = dict(
         rule, names=names, columns=types, arguments={}, parts=[], sort_key=names.get('sort_key'), number=names.number,
-        order=resequencer.stored_order(rule, names), sequence_key=resequencer._numbered_struct(rule.sequence or ['true'])
+        order=resequencer.stored_order(rule, names), sequence_key=resequencer.numbered_struct(rule.sequence or ['true'])
     ) -%}
     {%- set steps = resequencer._segments_to_store(stored, newest.run, summary) -%}
     {%- set query = resequencer._query_of_summary(steps, stored, resequencer._end_of_old_rows(steps)) -%}
-    {%- do resequencer.replace_summary(query, mark, layout, newest.run, contents, newest.table_rows) -%}
+    {%- do resequencer.replace_summary(query, resequencer.format_of_summary(rule, names, types), newest, mark) -%}
 {%- endmacro %}
 
 {% macro _segments_to_store(stored, run, summary) -%}
@@ -18,7 +17,7 @@
     {%- set names, one_row = stored.names, {'row_key': stored.names.row_key} -%}
     {%- if stored.message_id -%}
         {%- set id = resequencer.message_id_of(stored) -%}
-        {%- set parts = 'if(isnull(' ~ id ~ '), null, ' ~ resequencer._numbered_struct(stored.message_id) ~ ')' -%}
+        {%- set parts = 'if(isnull(' ~ id ~ '), null, ' ~ resequencer.numbered_struct(stored.message_id) ~ ')' -%}
         {%- do one_row.update({'message_id': id if id in stored.message_id else parts}) -%}
     {%- elif stored.content_id -%}
         {%- do one_row.update({'content': resequencer.with_content(stored, {}).content}) -%}
@@ -93,9 +92,4 @@
         {{ resequencer.select_list(resequencer.aggregates_of_segments(stored)) }}
     from {{ '_ranges' if has_numbers else '_compared' }}
     group by sequence_hash, sequence_key, one_row, streak_us{{ ', total, range_start' if has_numbers }}
-{%- endmacro %}
-
-{% macro _numbered_struct(values) -%}
-    {#- A table cannot store every name in a struct. A union matches the fields by their order. -#}
-    struct({% for sql in values %}{{ sql }} as part_{{ loop.index }}{{ ', ' if not loop.last }}{% endfor %})
 {%- endmacro %}

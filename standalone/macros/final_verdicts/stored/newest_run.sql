@@ -6,7 +6,7 @@
     -#}
     {%- set stored = {'run': 0, 'load': none, 'table_rows': 0} -%}
     {%- for name in resequencer.run_fact_keys() | list + more | list -%}{%- do stored.update({name: none}) -%}{%- endfor -%}
-    {%- do stored.update(resequencer.size_of_model(table, names)) if table -%}
+    {%- do stored.update(resequencer.size_of_model(table, names.run)) if table -%}
     {%- if not stored.run -%}{%- do return(stored) -%}{%- endif -%}
 
     {%- set is_own = names.run ~ ' = ' ~ stored.run -%}
@@ -26,10 +26,4 @@
     {%- for name, key in resequencer.run_fact_keys().items() -%}{%- do stored.update({name: facts.get(key)}) -%}{%- endfor -%}
     {%- do stored.update(text_parts=stored.text_parts or []) -%}
     {%- do return(dict(stored, **found)) -%}
-{%- endmacro %}
-
-{% macro size_of_model(table, names) -%}
-    {#- The newest `run`, which is 0 at first, and the `table_rows`. Delta answers this from its statistics. -#}
-    {%- set run, table_rows = run_query('select max(' ~ names.run ~ '), count(*) from ' ~ table).rows[0] -%}
-    {%- do return({'run': (run or 0) | int, 'table_rows': table_rows | int}) -%}
 {%- endmacro %}

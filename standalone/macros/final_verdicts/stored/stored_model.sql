@@ -28,7 +28,7 @@
             ), {{ names.number }})
     {%- endset -%}
     {%- set rule = resequencer.with_input_types({'sequence': sequence, 'end': end, 'tiebreak': [], 'clock': {}}, relation, columns) -%}
-    {%- set own = resequencer._config_behind(relation) -%}
+    {%- set own = resequencer.config_behind(relation) -%}
     {%- set lacks_prefix = names.row_key not in columns if columns else own.get('unique_key') in ['_row_key', ['_row_key']] -%}
     {%- set number = names.number if columns or sort_key else checked_number -%}
     {%- do return(dict(
@@ -80,7 +80,7 @@
     {%- do return(conditions | join(' and ') or 'true') -%}
 {%- endmacro %}
 
-{% macro _config_behind(relation) -%}
+{% macro config_behind(relation) -%}
     {#- The config of the model that a relation names, or {}. -#}
     {%- for node in (graph.get('nodes', {}).values() if execute else []) if node.relation_name == relation | string -%}
         {%- do return(node.config) -%}
@@ -129,24 +129,31 @@
 {%- endmacro %}
 
 {% macro _check_stored_model(relation, columns, sequence, names, sort_key) -%}
-    {#- Another `sequence` than the model's would mix the numbers of several sequences, and hide their gaps. -#}
     {%- if not resequencer.can_be_queried(relation) -%}{%- do return(none) -%}{%- endif -%}
     {%- do resequencer.check_argument(
         names.last_run in columns, 'relation', relation | string, 'a model of final verdicts with the same prefix'
     ) -%}
+    {%- set stored = resequencer.checked_definition(relation, sequence, names) -%}
+    {%- do resequencer.check_argument(
+        not stored or ('sort_key' in stored) == (sort_key is not none or names.sort_key in columns), 'sort_key', sort_key,
+        'written as in the call of resequence in ' ~ relation
+    ) -%}
+{%- endmacro %}
+
+{% macro checked_definition(relation, sequence, names) -%}
+    {#- The stored hashes of a model's arguments, or none. Another `sequence` than the model's would mix the rows of several. -#}
     {%- set query -%}
         select {{ names.last_run }} from {{ relation }} where {{ resequencer.has_all_facts(names.last_run) }} limit 1
     {%- endset -%}
     {%- for row in run_query(query).rows -%}
         {%- set stored = fromjson(row[0])[resequencer.run_fact_keys().definition] -%}
-        {%- set wanted = 'written as in the call of resequence in ' ~ relation -%}
         {%- do resequencer.check_argument(
-            stored['sequence'] == resequencer.definition_hash(sequence), 'sequence', sequence or none, wanted
+            stored['sequence'] == resequencer.definition_hash(sequence), 'sequence', sequence or none,
+            'written as in the call of resequence in ' ~ relation
         ) -%}
-        {%- do resequencer.check_argument(
-            ('sort_key' in stored) == (sort_key is not none or names.sort_key in columns), 'sort_key', sort_key, wanted
-        ) -%}
+        {%- do return(stored) -%}
     {%- endfor -%}
+    {%- do return(none) -%}
 {%- endmacro %}
 
 {% macro stored_row_key(table, names) -%}

@@ -9,15 +9,12 @@
     {%- do return(resequencer.definition_hash(1, sequence, names.run, types)) -%}
 {%- endmacro %}
 
-{% macro contents_of_summary(rule, names) -%}
-    {#- The hash `contents`. Only a run relies on it, and the status does not. -#}
-    {%- do return(resequencer.definition_hash(resequencer.stored_order(rule, names), rule.message_id, rule.content_id)) -%}
-{%- endmacro %}
-
-{% macro summary_for_runs(rule, names, types, newest_run) -%}
-    {#- The valid_summary of this model, if it has the contents that a run needs. -#}
-    {%- set summary = resequencer.valid_summary(this, resequencer.layout_of_summary(rule.sequence, names, types), newest_run) -%}
-    {%- do return(summary if summary and summary.contents == resequencer.contents_of_summary(rule, names) else none) -%}
+{% macro format_of_summary(rule, names, types) -%}
+    {#- Both hashes. Only a run relies on `contents`, and the status does not. -#}
+    {%- do return({
+        'layout': resequencer.layout_of_summary(rule.sequence, names, types),
+        'contents': resequencer.definition_hash(resequencer.stored_order(rule, names), rule.message_id, rule.content_id),
+    }) -%}
 {%- endmacro %}
 
 {% macro stored_order(rule, names) -%}
