@@ -5,13 +5,11 @@ import shlex
 
 import pytest
 from tests.support.manual import blocks, read
-from tests.support.user_project import FILE_FORMAT
+from tests.support.user_project import FILE_FORMAT, in_file_format
 
 PAGE = read("docs/model/repair.md")
-MODEL, CONSUMER, STATUS, GAPS = (
-    text.replace("'delta'", repr(FILE_FORMAT))
-    for text in blocks(read("docs/model/final-verdicts.md"), "sql")[:4]
-)
+MODEL, STATUS, GAPS = map(in_file_format, blocks(read("docs/model/final-verdicts.md"), "sql")[:3])
+CONSUMER = in_file_format(blocks(read("docs/model/consumers.md"), "sql")[0])
 COLUMNS = "order_id int, version int, minute int, boot_id int"
 INPUT = "select order_id, version, timestamp_seconds(60 * minute) as received_at{} from {}"
 

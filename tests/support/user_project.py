@@ -32,6 +32,13 @@ def call(macro, relation, **arguments):
     return f"{{{{ resequencer.{macro}({relation}{named}) }}}}"
 
 
+def in_file_format(text):
+    """A model of the manual, in the format under test. The manual says what an append becomes on Iceberg."""
+    if FILE_FORMAT == "iceberg":
+        text = text.replace("'append'", "'merge', unique_key='settled_run'")
+    return text.replace("'delta'", repr(FILE_FORMAT))
+
+
 def merged_by(key, **more):
     config = {"materialized": "incremental", "file_format": FILE_FORMAT, "incremental_strategy": "merge"}
     return f"{{{{ config({config | more | {'unique_key': key}}) }}}}\n"

@@ -9,7 +9,7 @@
     {%- set rows = resequencer.rows_with_values(resequencer.list_argument('sequence', named.arguments.sequence), 'sequence', sequence) -%}
     {%- do resequencer.check_sql_argument('reject', reject) -%}
     {%- set consumers = resequencer.list_argument('also', also, 'a table or a list of tables') -%}
-    {%- do resequencer._check_consumers_are_named(node, consumers) if also != [] -%}
+    {%- do resequencer._check_consumers_are_named(node, names, consumers) if also != [] -%}
 
     {%- set is_rejected = '(' ~ (reject or 'false') ~ '\n) is true' -%}
     {%- set rows_to_change = rows ~ ' and ' ~ names.verdict ~ " <> 'failure'" -%}
@@ -54,8 +54,8 @@
     )) -%}
 {%- endmacro %}
 
-{% macro _check_consumers_are_named(node, named) -%}
-    {%- set consumers = resequencer._consumers_of(node.unique_id) | unique | list -%}
+{% macro _check_consumers_are_named(node, names, named) -%}
+    {%- set consumers = resequencer._consumers_of(node.unique_id, names) | unique | list -%}
     {%- set given = named | map('lower') | map('replace', '`', '') | list -%}
     {%- if consumers | map('lower') | map('replace', '`', '') | reject('in', given) | list -%}
         {%- do exceptions.raise_compiler_error(
@@ -65,12 +65,15 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _consumers_of(unique_id) -%}
-    {#- The tables of the nearest incremental models downstream. -#}
+{% macro _consumers_of(unique_id, names, is_nearest=true) -%}
+    {#- The tables of the nearest incremental models downstream, and of the further ones that store a run. -#}
     {%- set consumers = [] -%}
     {%- for node in graph.nodes.values() if node.resource_type == 'model' and unique_id in node.depends_on.get('nodes', []) -%}
         {%- set is_incremental = node.config.materialized == 'incremental' -%}
-        {%- do consumers.extend([node.relation_name] if is_incremental else resequencer._consumers_of(node.unique_id)) -%}
+        {%- set table = is_incremental and adapter.get_relation(database=node.database, schema=node.schema, identifier=node.alias) -%}
+        {%- set columns = resequencer.types_of_columns(table) if table and not is_nearest else {} -%}
+        {%- do consumers.append(node.relation_name) if table and (is_nearest or names.settled_run in columns) -%}
+        {%- do consumers.extend(resequencer._consumers_of(node.unique_id, names, is_nearest and not is_incremental)) -%}
     {%- endfor -%}
     {%- do return(consumers) -%}
 {%- endmacro %}
