@@ -25,6 +25,7 @@ from bench import (
     releases,
     report,
     rewriting,
+    running_state,
     state,
 )
 from bench.lake import ROOT, Lake
@@ -32,7 +33,7 @@ from bench.measures import Measure
 
 MILLION = 1_000_000
 ROWS = [
-    "peers", *final_verdicts.ROWS, *final_shapes.ROWS, *long_history.ROWS, "sort-key", "trade-off", "compare", "macro-growth", "macro-process", "state-relation", "state-loads", "state", "state-keys", "debezium", "first-build", "first-run",
+    "peers", *final_verdicts.ROWS, *final_shapes.ROWS, *long_history.ROWS, *running_state.ROWS, "sort-key", "trade-off", "compare", "macro-growth", "macro-process", "state-relation", "state-loads", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "patches", "rewriting", "stock", "grow-single", *growth.ROWS,
     "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "hl7", "soak",
 ]  # fmt: skip
@@ -40,6 +41,7 @@ GROUPS = {
     "final": final_verdicts.QUICK_ROWS,
     "shapes": list(final_shapes.ROWS),
     "long": list(long_history.ROWS),
+    "accumulate": [*running_state.ROWS, "long-accumulate"],
     "waits": list(releases.ROWS),
     "macro": ["peers"],
     "sort": ["peers"],
@@ -123,6 +125,7 @@ def _measure(
             yield from measure()
     yield from final_verdicts.FinalVerdicts(lake, chosen, count, rounds).measure()
     yield from final_shapes.tenfold(lake, chosen)
+    yield from running_state.first_builds(lake, chosen, count, rounds)
     yield from long_history.LongHistory(lake, count, rounds, baseline).measure(chosen)
     for row in growth.ROWS:
         if row in chosen:

@@ -9,9 +9,10 @@ from bench.feed import BY_NUMBER, BY_TIME, LONG, SHORT, SMALL, Feed, Model, Shap
 from bench.jvm_job import jvm_job_seconds
 from bench.lake import Lake
 from bench.measures import Measure, in_pairs
+from bench.running_state import check_stock, stock_of
 
 ROWS = (
-    "long-number", "long-status", "long-gaps", "long-idle", "long-late-commit", "long-old-copy", "long-view",
+    "long-number", "long-status", "long-gaps", "long-idle", "long-accumulate", "long-late-commit", "long-old-copy", "long-view",
     "long-filter", "long-computed", "long-join", "long-job", "long-merge", "long-cte", "long-time",
     "long-ids", "long-short", "long-state", "long-runs", "long-baseline",
 )  # fmt: skip
@@ -45,6 +46,7 @@ class LongHistory:
             "long-status": partial(self._reader, "status_of_verdicts"),
             "long-gaps": partial(self._reader, "gaps_of_verdicts"),
             "long-idle": self._idle,
+            "long-accumulate": self._accumulate,
             "long-late-commit": lambda row: self._growth(row, "a run with a late commit", self._by_number, Feed.late_commit),
             "long-old-copy": lambda row: self._growth(row, "a run with a copy of an old row", self._by_number, Feed.old_copy),
             "long-view": self._status_as_view,
@@ -145,6 +147,19 @@ class LongHistory:
         if self._lake.spark.table(model.table).where("verdict = 'pending'").isEmpty():
             raise SystemExit("The model has no pending row.")
         yield Measure(row, f"a run with pending rows and no new row, {self._after}", "a small run", pairs)
+
+    def _accumulate(self, row: str) -> Iterator[Measure]:
+        def run(feed: Feed, model: Model, stock: Model) -> float:
+            _land_and_run(feed, model)
+            return stock.run()
+
+        long, short = [(feed, model, stock_of(self._lake, model)) for feed, model in self._by_number]
+        for *_, stock in (long, short):
+            print(f"    built {stock.table} in {stock.run():.1f} s", flush=True)
+        pairs = in_pairs(partial(run, *long), partial(run, *short), self._rounds)
+        for _, model, stock in (long, short):
+            check_stock(self._lake, model, stock)
+        yield Measure(row, f"a small run of accumulate, {self._after}", f"after {self._count:,}", pairs)
 
     def _against_job(self, row: str) -> Iterator[Measure]:
         feed, model = self._by_number[0]
