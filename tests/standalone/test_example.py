@@ -5,6 +5,7 @@ import shutil
 import subprocess
 
 import pytest
+import yaml
 from tests.support.manual import ROOT, blocks, first_table, read
 from tests.support.user_project import PACKAGE
 
@@ -17,6 +18,7 @@ def assert_prints_the_manual_s_tables(output):
     for model, page in {
         "ordered_scans": read("README.md").split("after two runs")[1],
         "ordered_events": read("docs/model/resequence.md").split("rows of order 7")[1],
+        "stock": read("docs/model/accumulate.md"),
         "customers": states.split("```sql")[1],
         "customer_history": states.split("takes the same arguments")[1],
     }.items():
@@ -24,6 +26,7 @@ def assert_prints_the_manual_s_tables(output):
         assert [
             [row[found[0].index(name)] for name in wanted[0]] for row in found if "paris" not in row
         ] == wanted
+    assert printed("stock_by_arrival")[-1] == ["lamp", "3", "2", "12"]
     assert printed("order_gaps")[1:] == [["paris", "8", "2", "3", "skipped"]]
 
     for model, rows in {
@@ -39,6 +42,7 @@ def test_the_example_builds(user):
     for page, model in {
         "README.md": "scans/ordered_scans",
         "docs/model/resequence.md": "ordered_events",
+        "docs/model/accumulate.md": "stock/stock",
     }.items():
         assert blocks(read(page), "sql")[0] == read(f"standalone/example/models/{model}.sql")
     user.models(own="select 1")
@@ -48,7 +52,17 @@ def test_the_example_builds(user):
     shutil.copytree(
         PACKAGE / "example", user.root, ignore=shutil.ignore_patterns("profiles.yml"), dirs_exist_ok=True
     )
-    assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 7
+    # The contract and the unit test of accumulate share this build.
+    properties = yaml.safe_load(blocks(read("docs/model/model-properties.md"), "yaml")[2])
+    own = yaml.safe_load(read("standalone/example/models/stock/stock.yml"))
+    (contract,), stock = properties["models"], own["models"][1]
+    stock |= {"columns": contract["columns"], "config": stock["config"] | contract["config"]}
+    (user.root / "models/stock/stock.yml").write_text(yaml.safe_dump(properties | own))
+    user.dbt(
+        "build", "--profile", "shop", "--select", "+stock", "--empty", "--exclude-resource-type", "unit_test"
+    )
+    assert user.rows("select * from {s}.stock") == []
+    assert [one.status for one in user.dbt("build", "--profile", "shop")].count("pass") == 8
     first = user.log
     user.dbt("run", "--profile", "shop", "--select", "scans+", "--vars", "{load: 2}")
     assert [*user.row_warnings, *(line for line in first + user.log if "Warning" in line)] == []

@@ -51,9 +51,9 @@ def merge(user, model, query):
 
 
 def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
-    names = ["ordered_versions", "consumer", "status", "gaps", "bypassed"]
+    names = ["ordered_versions", "status", "gaps", "bypassed"]
     user.models(**dict(zip(names, blocks(PAGE, "sql"), strict=False)))
-    contract, unit_test = map(yaml.safe_load, blocks(read("docs/model/model-properties.md"), "yaml"))
+    contract, unit_test, _ = map(yaml.safe_load, blocks(read("docs/model/model-properties.md"), "yaml"))
     properties = yaml.safe_load(blocks(PAGE, "yaml")[0]) | unit_test
     properties["models"][0] |= contract["models"][0]
     (user.root / "models/tests.yml").write_text(yaml.safe_dump(properties))
@@ -61,7 +61,7 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
     user.models(
         order_events=f"select order_id, version, upper(status) as status, timestamp_seconds(load_id) as received_at from {table}"
     )
-    user.dbt("run", "--select", "+consumer")
+    user.dbt("run", "--select", "+ordered_versions")
 
     user.append("raw", COLUMNS, [(7, 2, "c", 2), (7, 3, "b", 2), (8, 2, "d", 2)])
     user.models(
@@ -78,7 +78,6 @@ def test_the_manual_s_models_follow_two_loads_and_an_edit(user):
 
     user.rows("drop table {s}.raw")
     for query, rows in {
-        "select version, release_position from {s}.consumer": [(1, 1), (2, 2), (3, 3)],
         "select order_id, next_expected, pending_count from {s}.status": [(7, 4, 0), (8, 1, 1)],
         "select order_id, missing_count, is_complete from {s}.status": [(7, 0, False), (8, 1, False)],
         "select * from {s}.gaps": [(8, 1, 1, "open")],

@@ -111,3 +111,22 @@ def test_an_incremental_model_with_the_wrong_config(refuses, macro, said):
 )
 def test_a_wrong_argument_of_a_state_table(refuses, arguments, said):
     refuses(said, "state_history", STATE | arguments, merged_by=["id", "version_number"])
+
+
+@pytest.mark.parametrize(
+    ("initial", "step", "said"),
+    [
+        (None, {"a": "1"}, "initial is missing, but it must be a mapping such as"),
+        ({"a": 0}, {"a": "1"}, "initial of a is 0, but it must be one SQL expression, in quotes"),
+        ({"a": "0"}, {"b": "1"}, "a mapping with the same names as initial: a"),
+        ({"a": "0", "A": "0"}, {"a": "1", "A": "1"}, "differ in more than their case"),
+        ({"a b": "0"}, {"a b": "1"}, "have no blank"),
+        ({"a": "row.n"}, {"a": "1"}, "must be a constant"),
+        ({"a": "0"}, {"a": "previous.b"}, "The step of a reads previous.b, which does not exist. The state has: a."),
+        ({"a": "0", "b": "0"}, {"a": "state.b", "b": "1"}, "state has only the entries above, which are: none."),
+        *(({"a": "0"}, {"a": sql}, "must be one SQL expression") for sql in ("1, 2", "(1", "1) + (2", "case 1", "'a", "-- a")),
+        *(({"a": "0"}, {"a": sql}, "the same in each run") for sql in ("rand() > 0", "current_date", "(select 1)")),
+    ],
+)  # fmt: skip
+def test_a_wrong_argument_of_accumulate(refuses, initial, step, said):
+    refuses(said, "accumulate", {"initial": initial, "step": step})

@@ -97,9 +97,9 @@
     {#- The model's SQL in lower case, without its texts. The call is `_call`, even through the user's macro. Other Jinja is `_jinja`. -#}
     {%- set code = resequencer.model_code() | lower -%}
     {%- set expressions = modules.re.findall('(?s)[{][{].*?[}][}]', code) -%}
-    {%- set direct, unknown = [], [] -%}
+    {%- set direct, unknown, storing = [], [], 'resequence|accumulate|latest_state|state_history|assembled_' -%}
     {%- for one in expressions -%}
-        {%- do direct.append(one) if modules.re.match('[{\\s-]*resequencer[.](resequence|latest_state|state_history|assembled_)', one) -%}
+        {%- do direct.append(one) if modules.re.match('[{\\s-]*resequencer[.](' ~ storing ~ ')', one) -%}
         {%- do unknown.append(one) if not modules.re.match('[{\\s-]*(config|ref|source|var|this)\\b', one) -%}
     {%- endfor -%}
     {%- set calls = direct or unknown -%}

@@ -26,8 +26,17 @@ macros:
   - name: new_releases
     description: The released rows of a model of final verdicts that the calling incremental model has not read yet.
     arguments:
-      - {name: relation, type: relation, description: The model of resequence.}
+      - {name: relation, type: relation, description: "The model of resequence, or a consumer of it."}
       - {name: prefix, type: string, description: That model's argument of this name.}
+  - name: accumulate
+    description: Each released row, with its sequence's state after that row.
+    arguments:
+      - {name: relation, type: relation, description: "The model of resequence, or a consumer of it."}
+      - {name: sequence, type: any, description: That model's argument of this name.}
+      - {name: initial, type: "dict[string, string]", description: "The state before a sequence's first row, as SQL for each entry. It gives the types."}
+      - {name: step, type: "dict[string, string]", description: "SQL for each entry's new value. It reads row, previous, and the entries above it as state."}
+      - {name: store, type: "optional[string]", description: "delta or iceberg. It makes the model incremental, and sets its config."}
+      - {name: prefix, type: string, description: The argument of this name in the call of resequence.}
   - name: sequence_status
     description: One row per sequence of a relation, with its next expected number, its counts and whether it is complete.
     arguments: &arguments

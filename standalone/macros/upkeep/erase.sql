@@ -36,7 +36,8 @@
 
 {% macro _erased_by(node, arguments) -%}
     {%- set key = node.config.unique_key or [] -%}
-    {%- set of_state = ([key] if key is string else key) | reject('in', ['version_number', '_row_key']) | map('trim', '`') | list -%}
+    {%- set internal = ['version_number', '_row_key', '_state_run'] -%}
+    {%- set of_state = ([key] if key is string else key) | reject('in', internal) | map('trim', '`') | list -%}
     {%- set columns = resequencer.list_argument('sequence', arguments.sequence) if arguments
         else resequencer.named_columns(of_state).values() | list if of_state else [] -%}
     {%- do resequencer.check_argument(
