@@ -64,10 +64,17 @@ def test_every_macro_builds_twice(user):
     contacts = user.replace("contacts", "id int, n int, fax string", [(1, 1, "f")])
     appending = merged_by("id", on_schema_change="append_new_columns")
     user.models(contact=appending + call("latest_state", contacts, key="id", order_by="n"))
+    versions = {"initial": {"versions": "''"}, "step": {"versions": "previous.versions || row.version"}}
+    user.models(
+        seen=call(
+            "accumulate", "ref('final_events')", sequence=["shop", "order_id"], store="delta", **versions
+        )
+    )
     user.dbt("seed")
     user.dbt("run")
 
     user.rows("insert into {s}.order_events values ('paris', 8, 2, timestamp '2026-01-31 12:32:00')")
+    user.rows("insert into {s}.order_events values ('berlin', 7, 5, timestamp '2026-01-31 12:33:00')")
     user.rows(
         "insert overwrite {s}.changes values (1, 20, 'U', 'silver'), (2, 20, 'I', 'basic'), (3, 50, 'I', 'new')"
     )
@@ -76,14 +83,15 @@ def test_every_macro_builds_twice(user):
     if loses_column:
         user.replace("contacts", "id int, n int", [(1, 2), (2, 1)])
     results = user.dbt("build", "--exclude-resource-type", "seed")
-    assert Counter(one.status for one in results) == {"success": 10, "pass": 8}
+    assert Counter(one.status for one in results) == {"success": 11, "pass": 8}
     for query, rows in {
         "select version, release_position from {s}.ordered_events where order_id = 8": [(1, 1), (2, 2), (4, 3)],
         "select version, reason from {s}.final_events where order_id = 8": [(1, None), (2, "late"), (4, None)],
         "select min(late_count), max(late_count) > 0 from {s}.trade_off": [(0, True)],
-        "select order_id, next_expected from {s}.final_status": [(7, 5), (8, 5)],
+        "select order_id, next_expected from {s}.final_status": [(7, 6), (8, 5)],
+        "select versions from {s}.seen where order_id = 7": [("1",), ("12",), ("124",), ("1245",)],
         "select order_id, range_start, range_end from {s}.order_gaps": [(8, 3, 3)],
-        "select order_id, released_count from {s}.order_status": [(7, 3), (8, 3)],
+        "select order_id, released_count from {s}.order_status": [(7, 4), (8, 3)],
         "select id, tier, is_deleted from {s}.customers": [(1, "gold", False), (2, "basic", True), (3, "new", False)],
         "select valid_from, valid_to, tier from {s}.history where id = 1": [(10, 20, "basic"), (20, 30, "silver"), (30, None, "gold")],
         "select id, total, body from {s}.mirror where not is_deleted": [(1, Decimal(10), "kept")],

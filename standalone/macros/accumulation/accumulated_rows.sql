@@ -102,15 +102,16 @@
 
     _states as (
 
-        -- The second pass gives the state after each row.
+        -- The second pass gives the state after each row of a part.
+        -- Spark generates no code within zip_with. A step's code would be too long for the JVM to compile.
         select
-            _state_key,
-            inline(arrays_zip(_rows.{{ position }}, aggregate(
-                _rows,
-                array(_start),
-                (_so_far, row) -> _so_far || array({{ resequencer.with_large_value('previous', 'element_at(_so_far, -1)', step) }}),
-                _all -> slice(_all, 2, size(_rows))
-            ))) as (_state_position, _state)
+            struct(_state_key, _rows[0].{{ position }} div 16) as _part_key,
+            _rows.{{ position }} as _part_positions,
+            zip_with(array(_rows), array(_start), (_part, _first) -> aggregate(
+                _part,
+                array(_first),
+                (_so_far, row) -> _so_far || array({{ resequencer.with_large_value('previous', 'element_at(_so_far, -1)', step) }})
+            ))[0] as _part_states
         from _started_parts
 
     )
@@ -118,14 +119,17 @@
     select
         _released.*,
         {%- for name in plan.step %}
-        _state.`{{ name }}`{{ ',' if plan.store or not loop.last }}
+        _part_states[int(array_position(_part_positions, {{ position }}))].`{{ name }}` as `{{ name }}`{{ ',' if plan.store or not loop.last }}
         {%- endfor %}
         {%- if plan.store %}
         {{ plan.run }}L as {{ names.state_run }},
         {{ plan.definition }}L as {{ names.state_definition }}
         {%- endif %}
     from _released
-    inner join _states on {{ resequencer.hash_of_key(key) }} = {{ hash }} and {{ position }} = _state_position and {{ key }} = _state_key
+    {%- set part_key = 'struct(' ~ key ~ ', ' ~ position ~ ' div 16)' %}
+    inner join _states
+        on {{ resequencer.hash_of_key(part_key) }} = {{ resequencer.hash_of_key('_part_key') }}
+        and {{ part_key }} = _part_key
     )
 {%- endmacro %}
 
