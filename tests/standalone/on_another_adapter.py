@@ -64,12 +64,6 @@ def test_every_macro_builds_twice(user):
     contacts = user.replace("contacts", "id int, n int, fax string", [(1, 1, "f")])
     appending = merged_by("id", on_schema_change="append_new_columns")
     user.models(contact=appending + call("latest_state", contacts, key="id", order_by="n"))
-    versions = {"initial": {"versions": "''"}, "step": {"versions": "previous.versions || row.version"}}
-    user.models(
-        seen=call(
-            "accumulate", "ref('final_events')", sequence=["shop", "order_id"], store="delta", **versions
-        )
-    )
     user.dbt("seed")
     user.dbt("run")
 

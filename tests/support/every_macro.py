@@ -23,11 +23,15 @@ def write_models(root, events, config_of):
     ordered = read("standalone/example/models/ordered_events.sql")
     table = "{{ config(materialized='table', file_format='delta') }}"
     state = {"key": "id", "order_by": "lsn", "columns": ["tier"], "deleted_when": "op = 'D'"}
+    versions = {"initial": {"versions": "''"}, "step": {"versions": "previous.versions || row.version"}}
     models = {
         "ordered_events": config_of("_row_key") + ordered,
         "final_events": config_of("_row_key")
         + ordered.replace("bake_time", "store='delta', as_of='now', bake_time"),
         "final_status": call("status_of_verdicts", "ref('final_events')", sequence=["shop", "order_id"]),
+        "seen": call(
+            "accumulate", "ref('final_events')", sequence=["shop", "order_id"], store="delta", **versions
+        ),
         "trade_off": call("bake_time_trade_off", "ref('final_events')", sequence=["shop", "order_id"]),
         "order_gaps": table + ordered.replace(".resequence(", ".missing_numbers("),
         "order_status": ordered.replace(".resequence(", ".sequence_status("),

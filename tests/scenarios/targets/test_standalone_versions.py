@@ -104,5 +104,5 @@ def test_dbt_v2_compiles_the_same_sql(tmp_path):
         return {file.name: re.sub('"id":[0-9]+', "", file.read_text()).split() for file in files}
 
     wanted = compiled(with_adapter("databricks"), tmp_path / "v1", "--no-populate-cache")
-    assert len(wanted) == 9
+    assert len(wanted) == 10
     assert compiled(environment_with(DBT_V2), tmp_path / "v2") == wanted
