@@ -28,6 +28,9 @@ CASES = [
     ("cast(0 as decimal(5, 2))", "row.fraction + 0.001D", [Decimal(1), Decimal("0.13"), None]),
     ("cast(0 as decimal(5, 2))", "cast(previous.x + row.n as decimal(5, 2))", None),
     ("cast(0 as decimal(38, 0))", f"previous.x + {6 * 10**37}", None),
+    ("0", "10 div (row.release_position - 2)", None),
+    ("''", "string(decimal(row.`the text`))", None),
+    ("cast(null as struct<state: int>)", "struct(row.n as state)", [(1,), (2147483647,), (None,)]),
     ("float(0)", "power(row.n, 9)", None),
     ("''", "previous.x || '-- it\\'s' || nvl(row.tags.k, 0) -- a comment", ["-- it's1", "-- it's1-- it's2", "-- it's1-- it's2-- it's0"]),
     ("date '2026-01-31'", "previous.x + row.release_position", [date(2026, 2, 1), date(2026, 2, 3), date(2026, 2, 6)]),
@@ -68,6 +71,19 @@ def test_a_value_fits_or_stops_the_query(user, session_settings):
                 Exception, match=r"The step of x gives a value that does not fit .* at position 2"
             ):
                 frame.collect()
+
+
+def test_casts_of_spark_4_are_checked(user, session_settings):
+    if user.spark.version < "4":
+        pytest.skip("Spark 3.5 has no variants and no operator ::.")
+    session_settings({ANSI: "false"})
+    steps = ["-true::int + nvl(parse_json('null')::int, row.release_position)", "row.big::int::string"]
+    fitting, overflowing = user.compiled(
+        *(call("accumulate", repr(ROWS), initial={"x": "0L"}, step={"x": step}) for step in steps)
+    )
+    assert user.rows(f"select x from ({fitting}) order by 1") == [(0,), (1,), (2,)]
+    with pytest.raises(Exception, match="does not fit"):
+        user.rows(overflowing)
 
 
 def test_checked_sql_gives_the_results_and_errors_of_ansi_mode(user, session_settings):

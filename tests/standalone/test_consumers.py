@@ -1,6 +1,7 @@
 """Each consumer reads each released row once, or stops."""
 
 import json
+import re
 from concurrent.futures import ThreadPoolExecutor
 
 from tests.support.manual import blocks, read
@@ -43,7 +44,9 @@ def run_beside_two_others(user, *names):
     def attempt(sql):
         try:
             user.spark.sql(sql)
-        except Exception:
+        except Exception as error:
+            if not re.search("CONCURRENT_APPEND|conflicting files|Another run has written", str(error)):
+                raise
             return 0
         return 1
 
@@ -65,6 +68,8 @@ def test_incremental_consumers_read_each_row_once(user):
         seen=seen(), of_seen=CONFIG + call("new_releases", "ref('seen')"),
         newest=NEWEST, of_newest=CONFIG + call("new_releases", "ref('newest')"),
     )  # fmt: skip
+    if FILE_FORMAT == "delta":
+        user.models(batch=CONSUMER.replace("'delta'", "'parquet'").replace("'append'", "'insert_overwrite'"))
     land(user, (7, 1, 0), (8, 1, 0), (8, 3, 0), (9, 2, 20))
     user.dbt("run")
     (first,) = user.rows("select * from {s}.seen where order_id = 7")
@@ -83,6 +88,10 @@ def test_incremental_consumers_read_each_row_once(user):
         "select order_id, version from {s}.of_newest": [(7, 1), (7, 2), (8, 3), (8, 4)],
     }.items():  # fmt: skip
         assert user.rows(f"{query} order by 1, 2") == rows
+
+    if FILE_FORMAT == "delta":
+        assert user.rows("select version from {s}.batch order by 1") == [(2,), (4,)]
+        (user.root / "models/batch.sql").unlink()
 
     # A repair must reach the consumers of consumers.
     repair = ["run-operation", "resequencer.judge_again", "--args"]
@@ -116,6 +125,9 @@ def test_a_wrong_incremental_consumer_writes_nothing(user):
             f" union all select version, settled_run, settled_run_id from ({other})",
             "give each its own consumer",
         ),
+        "of_union": (CONFIG + call("new_releases", "ref('united')"), "a view that no consumer reads"),
+        "other_type": (seen("row.received_at", initial={"seen": "0L"}), "gives the type timestamp, but initial gives bigint"),
+        "rounded": (seen("previous.seen + 0.125", initial={"seen": "cast(0 as decimal(38, 2))"}), "does not fit its type"),
         "no_model": (CONFIG + call("new_releases", "ref('order_events')"), "or a consumer that stores settled_run"),
         "no_column": (seen("row.versio"), "reads row.versio, which does not exist. The row has: order_id, version,"),
         "bare_column": (seen("previous.seen || version"), "`version` cannot be resolved"),
@@ -135,6 +147,10 @@ def test_a_wrong_incremental_consumer_writes_nothing(user):
     user.models(
         ordered_versions=MODEL, consumer=CONSUMER, **{name: text for name, (text, _) in wrong.items()}
     )
+    united = (
+        f"select settled_run, settled_run_id from {{{{ ref('{name}') }}}}" for name in ("consumer", "counts")
+    )
+    user.models(counts=COUNTS, united=" union all ".join(united))
     errors = user.errors("run")
     assert errors.keys() == wrong.keys()
     for name, (_, said) in wrong.items():

@@ -135,7 +135,7 @@
 
 {% macro missing_rows_error(relation, key) -%}
     {{ resequencer.sql_text(model.name ~ ' needs every released row, but ' ~ relation ~ ' lacks some of the sequence ') }}
-    || string({{ key }}) || '. They were deleted or filtered out. Fix: restore them.'
+    || string({{ key }}) || '. They were deleted, replaced or filtered out. Fix: restore them, and filter in the step.'
     || ' If you have deleted them only from this model, run it with --full-refresh.'
 {%- endmacro %}
 

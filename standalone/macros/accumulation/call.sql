@@ -16,7 +16,8 @@
     {%- set reads = {} -%}
     {%- for name, sql in step.items() -%}
         {%- do resequencer.check_argument(
-            not resequencer._fields_read(initial[name]).values() | select | list, 'initial of ' ~ name, initial[name], 'a constant'
+            not resequencer._fields_read(initial[name]).values() | map('select') | map('list') | select | list,
+            'initial of ' ~ name, initial[name], 'a constant'
         ) -%}
         {%- set read = resequencer._fields_read(sql) -%}
         {%- do resequencer.check_fields(name, 'previous', read, step, 'The state has') -%}
@@ -30,9 +31,9 @@
 {%- endmacro %}
 
 {% macro check_fields(entry, struct, read, names, listing) -%}
-    {%- for field in read[struct] if (field is none and not names) or (field and field | lower not in names | map('lower')) -%}
+    {%- for field in read[struct] if field and field | lower not in names | map('lower') -%}
         {%- do exceptions.raise_compiler_error(
-            'The step of ' ~ entry ~ ' reads ' ~ [struct, field] | select | join('.') ~ ', which does not exist. '
+            'The step of ' ~ entry ~ ' reads ' ~ struct ~ '.' ~ field ~ ', which does not exist. '
             ~ listing ~ ': ' ~ (names | join(', ') or 'none') ~ '.'
         ) -%}
     {%- endfor -%}

@@ -17,7 +17,7 @@
     {%- set step_types = resequencer._types_of_step(call, releases, types) if releases.columns and resequencer.is_building() else {} -%}
 
     {%- set cursor = resequencer.cursor_of_consumer(releases) -%}
-    {%- set has_all_rows = releases.is_model and not resequencer.is_partial_run() -%}
+    {%- set has_all_rows = releases.id is not none and not resequencer.is_partial_run() -%}
     {%- set stored = resequencer.size_of_model(this, releases.names.state_run) if releases.names.state_run in cursor.types
         else {'run': 0, 'table_rows': 0} -%}
     {%- if resequencer.is_building() -%}
@@ -50,7 +50,15 @@
     {%- set rows -%}
         from (select struct(*) as row, {{ state }} as previous, {{ state }} as state from ({{ resequencer.unread_releases(releases, {}) }}))
     {%- endset -%}
-    {%- do return(resequencer._types_of_entries(call.step, rows)) -%}
+    {#- The further column makes an aggregate an error. -#}
+    {%- set given = resequencer._types_of_entries(call.step, ', previous ' ~ rows) -%}
+    {%- for name, type in types.items() if not resequencer.can_fit(given[name], type) -%}
+        {%- do exceptions.raise_compiler_error(
+            'The step of ' ~ name ~ ' gives the type ' ~ given[name] ~ ', but initial gives ' ~ type
+            ~ '. Fix: change one of them. The fields of a struct need the same names.'
+        ) -%}
+    {%- endfor -%}
+    {%- do return(given) -%}
 {%- endmacro %}
 
 {% macro _types_of_entries(entries, rows) -%}
@@ -119,7 +127,7 @@
 {% macro _check_whole_sequences(call, releases) -%}
     {#- The query stops at missing rows, too. But dbt may have dropped the stored table by then. -#}
     {%- set names, position = releases.names, releases.names.release_position -%}
-    {%- do resequencer.checked_definition(releases.relation, call.sequence, names) -%}
+    {%- do resequencer.checked_definition(releases.relation, call.sequence, names) if releases.is_model -%}
     {%- if resequencer.is_incremental_model() and load_relation(this) and not resequencer.can_read_replaced_table() -%}
         {%- set query -%}
             select raise_error({{ resequencer.missing_rows_error(releases.relation, '_state_key') }})

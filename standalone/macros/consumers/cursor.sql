@@ -12,7 +12,7 @@
 
     {%- if resequencer.is_building() -%}
         {%- do resequencer._check_one_input(releases) -%}
-        {%- do resequencer._check_conflicts() if not types -%}
+        {%- do resequencer._check_conflicts(names, types) -%}
     {%- endif -%}
     {%- if resequencer.is_building() and not resequencer.is_partial_run() -%}
         {%- do resequencer.check_argument(
@@ -38,26 +38,40 @@
 {%- endmacro %}
 
 {% macro _check_one_input(releases) -%}
-    {#- Each model counts its own runs, so one column cannot be the cursor of two. dbt keeps a result while it compiles one model. -#}
+    {#- Each table has come to another run, so one column cannot be the cursor of two. dbt keeps a result while it compiles one model. -#}
     {%- set key, relation = 'resequencer_input_of_' ~ releases.names.settled_run, releases.relation | string -%}
-    {%- set earlier = load_result(key) -%}
-    {%- if earlier and earlier.response != relation -%}
+    {%- set earlier, node = load_result(key), resequencer.node_behind(relation) -%}
+    {%- set behind = resequencer._tables_with_runs(node, {}) if node and node.config.materialized != 'incremental' else [] -%}
+    {%- set tables = [earlier.response, relation] if earlier and earlier.response != relation else behind -%}
+    {%- if tables | length > 1 -%}
         {%- do exceptions.raise_compiler_error(
-            model.name ~ ' reads the new releases of both ' ~ earlier.response ~ ' and ' ~ relation ~ ', but its column '
-            ~ releases.names.settled_run ~ ' can follow only one. Fix: give each its own consumer, and unite or join those in a view.'
+            model.name ~ ' reads the new releases of both ' ~ tables[:2] | join(' and ') ~ ', but its column ' ~ releases.names.settled_run
+            ~ ' can follow only one. Fix: give each its own consumer, and unite or join those in a view that no consumer reads.'
         ) -%}
     {%- endif -%}
     {%- do store_result(key, response=relation) -%}
 {%- endmacro %}
 
-{% macro _check_conflicts() -%}
-    {#- Iceberg never refuses an append, nor a merge without a key. -#}
-    {%- if config.get('file_format') == 'iceberg' and config.get('incremental_strategy') != 'insert_overwrite'
+{% macro _tables_with_runs(node, known) -%}
+    {#- The nearest incremental models, from this node up, that are final verdicts or follow them. `known` remembers the results. -#}
+    {%- if node.unique_id not in known -%}
+        {%- set tables = [] -%}
+        {%- for id in node.depends_on.get('nodes', []) if id in graph.nodes -%}
+            {%- do tables.extend(resequencer._tables_with_runs(graph.nodes[id], known)) -%}
+        {%- endfor -%}
+        {%- set has_runs = node.config.materialized == 'incremental' and (tables or 'resequencer_arguments' in node.config.meta) -%}
+        {%- do known.update({node.unique_id: [node.relation_name] if has_runs else tables | unique | list}) -%}
+    {%- endif -%}
+    {%- do return(known[node.unique_id]) -%}
+{%- endmacro %}
+
+{% macro _check_conflicts(names, types) -%}
+    {#- Iceberg never refuses an append, nor a merge without a key. A consumer that is already built only warns. -#}
+    {%- if config.get('file_format') == 'iceberg' and resequencer.adds_rows()
         and not (config.get('incremental_strategy') == 'merge' and resequencer.configured_key()) -%}
-        {%- do exceptions.raise_compiler_error(
-            'Iceberg would let two overlapping runs of ' ~ model.name ~ ' append the same rows.'
-            ~ " Fix: give it the config incremental_strategy='merge', unique_key='settled_run', which appends, too."
-        ) -%}
+        {%- set text = 'Iceberg would let two overlapping runs of ' ~ model.name ~ ' append the same rows.'
+            ~ " Fix: give it the config incremental_strategy='merge', unique_key='" ~ names.settled_run ~ "', which appends, too." -%}
+        {%- do resequencer.warn_of_input(text) if types else exceptions.raise_compiler_error(text) -%}
     {%- endif -%}
 {%- endmacro %}
 
@@ -80,7 +94,8 @@
 
 {% macro _has_updated_run(releases, run, id) -%}
     {#- A consumer that merges by a key can have moved all rows of a run to later ones. A rebuild would give earlier runs later ids. -#}
-    {%- set settled_run, key = releases.names.settled_run, resequencer.config_behind(releases.relation).get('unique_key') -%}
+    {%- set settled_run = releases.names.settled_run -%}
+    {%- set key = resequencer.node_behind(releases.relation).get('config', {}).get('unique_key') -%}
     {%- if releases.is_model or key in [none, settled_run, releases.names.state_run] -%}{%- do return(false) -%}{%- endif -%}
     {%- set query -%}
         select

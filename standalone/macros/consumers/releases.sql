@@ -46,6 +46,8 @@
     {%- endif %}
     {%- if cursor.is_partial %} and false
     {%- elif cursor.types %} and {{ names.settled_run }} > {{ cursor.run }}
+    {%- endif %}
+    {%- if cursor.types and not cursor.is_partial and resequencer.adds_rows() %}
         -- Reading the consumer also makes Delta refuse the second of two concurrent writes.
         and (
             select if(count(*) > 0, raise_error({{ resequencer.overtaken_error() }}), true)
@@ -53,4 +55,9 @@
             where {{ names.settled_run }} > {{ cursor.run }}
         )
     {%- endif %}
+{%- endmacro %}
+
+{% macro adds_rows() -%}
+    {#- An overwrite can be repeated. It may also delete the consumer's files before its query reads them. -#}
+    {%- do return(config.get('incremental_strategy') not in ['insert_overwrite', 'microbatch']) -%}
 {%- endmacro %}

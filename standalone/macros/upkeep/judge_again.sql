@@ -25,11 +25,19 @@
     {%- do resequencer.check_argument(not reject or found.rejected_count, 'reject', reject, 'true for a valid row of that sequence') -%}
     {%- do resequencer.check_argument(not found.lacks_rows, 'sequence', sequence, 'a sequence whose old rows have not been deleted') -%}
 
+    {%- set stored = resequencer.types_of_columns(table) -%}
+    {%- set others = resequencer.columns_not_named_in(stored, resequencer.list_argument('sequence', named.arguments.sequence)) -%}
     {%- for consumer in consumers -%}
+        {%- set types = resequencer.types_of_columns(consumer) -%}
         {%- do resequencer.check_argument(
-            names.settled_run in resequencer.types_of_columns(consumer) and names.last_run not in resequencer.types_of_columns(consumer),
-            'also', consumer, 'a consumer of new_releases'
+            names.settled_run in types and names.last_run not in types, 'also', consumer, 'a consumer of new_releases'
         ) -%}
+        {%- for name in stored if name not in others and not resequencer.stored_type(name, types) -%}
+            {%- do exceptions.raise_compiler_error(
+                consumer ~ ' lacks the column ' ~ name ~ ', so the sequence cannot be deleted from it. Nothing is changed.'
+                ~ ' Fix: give also: [], and then run the consumers with --full-refresh.'
+            ) -%}
+        {%- endfor -%}
     {%- endfor -%}
     {%- for consumer in consumers -%}
         {%- do run_query('delete from ' ~ consumer ~ ' where ' ~ rows) -%}
@@ -37,7 +45,7 @@
     {%- endfor -%}
 
     {#- A rejected row stays stored, so the input cannot bring it back. -#}
-    {%- set stored, changes = resequencer.types_of_columns(table), [] -%}
+    {%- set changes = [] -%}
     {%- for name, (if_rejected, otherwise) in {
         names.verdict: ("'failure'", "'pending'"), names.reason: ("'rejected'", "'reopened'"),
         names.settled_run: (names.run, 'null'), names.settled_at: ('timestamp_micros(' ~ names.arrived_us ~ ')', 'null'),
@@ -55,7 +63,7 @@
 {%- endmacro %}
 
 {% macro _check_consumers_are_named(node, names, named) -%}
-    {%- set consumers = resequencer._consumers_of(node.unique_id, names) | unique | list -%}
+    {%- set consumers = resequencer._consumers_of(node.unique_id, names, []) | unique | list -%}
     {%- set given = named | map('lower') | map('replace', '`', '') | list -%}
     {%- if consumers | map('lower') | map('replace', '`', '') | reject('in', given) | list -%}
         {%- do exceptions.raise_compiler_error(
@@ -65,15 +73,17 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _consumers_of(unique_id, names, is_nearest=true) -%}
+{% macro _consumers_of(unique_id, names, visited, is_nearest=true) -%}
     {#- The tables of the nearest incremental models downstream, and of the further ones that store a run. -#}
+    {%- if [unique_id, is_nearest] in visited -%}{%- do return([]) -%}{%- endif -%}
+    {%- do visited.append([unique_id, is_nearest]) -%}
     {%- set consumers = [] -%}
     {%- for node in graph.nodes.values() if node.resource_type == 'model' and unique_id in node.depends_on.get('nodes', []) -%}
         {%- set is_incremental = node.config.materialized == 'incremental' -%}
         {%- set table = is_incremental and adapter.get_relation(database=node.database, schema=node.schema, identifier=node.alias) -%}
         {%- set columns = resequencer.types_of_columns(table) if table and not is_nearest else {} -%}
         {%- do consumers.append(node.relation_name) if table and (is_nearest or names.settled_run in columns) -%}
-        {%- do consumers.extend(resequencer._consumers_of(node.unique_id, names, is_nearest and not is_incremental)) -%}
+        {%- do consumers.extend(resequencer._consumers_of(node.unique_id, names, visited, is_nearest and not is_incremental)) -%}
     {%- endfor -%}
     {%- do return(consumers) -%}
 {%- endmacro %}

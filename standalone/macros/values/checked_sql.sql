@@ -39,8 +39,10 @@
     {%- set function, inner = items[-1].text | lower if items and bracket[0].text == '(' else '', bracket[1:-1] -%}
     {%- set words = inner | map(attribute='text') | map('lower') | list -%}
     {%- set at = words.index('as') if function == 'cast' and 'as' in words else none -%}
-    {%- set type = (function if function != 'decimal' else '') if at is none else words[at + 1:] | join(' ') -%}
-    {%- if resequencer._is_checked_type(type) and not (at is none and function in ['dec', 'numeric']) -%}
+    {%- set type = function if at is none else words[at + 1:] | join(' ') -%}
+    {#- decimal(x) is a cast, but decimal(9, 2) is a type. -#}
+    {%- set is_type = function in ['dec', 'decimal', 'numeric'] and modules.re.fullmatch('[0-9,]+', words | join) -%}
+    {%- if resequencer._is_checked_type(type) and not is_type -%}
         {%- set name = items.pop() -%}
         {%- do items.append({
             'text': resequencer._text_of_items([name] + bracket), 'checked': resequencer._checked_cast(inner[:at], type, error),
@@ -78,30 +80,36 @@
             {%- set left, right = items[:at], items[at + 1:] -%}
             {%- set first, second = resequencer._checked_sum(left, error), resequencer._checked_sum(right, error) -%}
             {%- set function = {'+': 'try_add', '-': 'try_subtract', '*': 'try_multiply'}.get(words[at]) -%}
-            {%- if not function -%}{%- do return([first, words[at], second] | join(' ')) -%}{%- endif -%}
-            {%- do return(resequencer._not_lost(function ~ '(' ~ first ~ ', ' ~ second ~ ')', [left, right], error)) -%}
+            {%- set result = function ~ '(' ~ first ~ ', ' ~ second ~ ')' if function else [first, words[at], second] | join(' ') -%}
+            {%- set operands = [resequencer._text_of_items(left), resequencer._text_of_items(right)] -%}
+            {%- do return(result if words[at] == '||' else resequencer._not_lost(result, operands, error)) -%}
         {%- endfor -%}
     {%- endfor -%}
-    {%- for at in range(words | length - 2, 0, -1) if words[at] == '::' and resequencer._is_checked_type(words[at + 1:] | join(' ')) -%}
-        {%- do return(resequencer._checked_cast(items[:at], words[at + 1:] | join(' '), error)) -%}
+    {%- if '::' in words and words[0] in ['+', '-', '~'] -%}
+        {%- do return(words[0] ~ ' ' ~ resequencer._checked_sum(items[1:], error)) -%}
+    {%- endif -%}
+    {%- for at in range(words | length - 2, 0, -1) if words[at] == '::' -%}
+        {%- set type = resequencer._text_of_items(items[at + 1:]) -%}
+        {%- do return(resequencer._checked_cast(items[:at], type, error) if resequencer._is_checked_type(type | lower)
+            else resequencer._checked_sum(items[:at], error) ~ ' :: ' ~ type) -%}
     {%- endfor -%}
     {%- do return(items | map(attribute='checked') | join(' ')) -%}
 {%- endmacro %}
 
 {% macro _checked_cast(items, type, error) -%}
-    {%- do return(resequencer._not_lost('try_cast(' ~ resequencer._checked_items(items, error) ~ ' as ' ~ type ~ ')', [items], error)) -%}
+    {#- A variant's null is null only as text. -#}
+    {%- set result = 'try_cast(' ~ resequencer._checked_items(items, error) ~ ' as ' ~ type ~ ')' -%}
+    {%- do return(resequencer._not_lost(result, ['string(' ~ resequencer._text_of_items(items) ~ ')'], error)) -%}
 {%- endmacro %}
 
 {% macro _is_checked_type(type) -%}
-    {%- set names = '(tiny|small|big)?int|integer|byte|short|long|float|real|double|boolean|date|timestamp' -%}
+    {%- set names = '(tiny|small|big)?int|integer|byte|short|long|float|real|double|boolean|date|timestamp(_[nl]tz)?' -%}
     {%- do return(modules.re.fullmatch(names ~ '|(dec|decimal|numeric)[( 0-9,)]*', type) is not none) -%}
 {%- endmacro %}
 
 {% macro _not_lost(result, operands, error) -%}
     {#- A result may be null only if an operand is. The operands are repeated unchecked, or the text would double at each operator. -#}
-    coalesce({{ result }}, if(
-        {%- for items in operands %}isnull({{ resequencer._text_of_items(items) }}){{ ' or ' if not loop.last }}{% endfor -%}
-    , null, raise_error({{ error }})))
+    coalesce({{ result }}, if(isnull({{ operands | join(') or isnull(') }}), null, raise_error({{ error }})))
 {%- endmacro %}
 
 {% macro _text_of_items(items) -%}

@@ -28,7 +28,7 @@
             ), {{ names.number }})
     {%- endset -%}
     {%- set rule = resequencer.with_input_types({'sequence': sequence, 'end': end, 'tiebreak': [], 'clock': {}}, relation, columns) -%}
-    {%- set own = resequencer.config_behind(relation) -%}
+    {%- set own = resequencer.node_behind(relation).get('config', {}) -%}
     {%- set lacks_prefix = names.row_key not in columns if columns else own.get('unique_key') in ['_row_key', ['_row_key']] -%}
     {%- set number = names.number if columns or sort_key else checked_number -%}
     {%- do return(dict(
@@ -80,10 +80,10 @@
     {%- do return(conditions | join(' and ') or 'true') -%}
 {%- endmacro %}
 
-{% macro config_behind(relation) -%}
-    {#- The config of the model that a relation names, or {}. -#}
+{% macro node_behind(relation) -%}
+    {#- The node of the model that a relation names, or {}. -#}
     {%- for node in (graph.get('nodes', {}).values() if execute else []) if node.relation_name == relation | string -%}
-        {%- do return(node.config) -%}
+        {%- do return(node) -%}
     {%- endfor -%}
     {%- do return({}) -%}
 {%- endmacro %}

@@ -20,12 +20,25 @@
         {%- elif kind == 'map' -%}
         transform_values(transform_keys(_value, (_member, _other) -> {{ parts[0] }}), (_other, _member) -> {{ parts[1] }})
         {%- elif kind == 'struct' -%}
-        if(isnull(_value), null, {{ 'raise_error(' ~ error ~ ')' if own | length > members | length else resequencer.struct_of(parts) }})
+        if(isnull(_value), null, {{ resequencer.struct_of(parts) }})
         {%- else -%}
-        if({{ resequencer._fits_type(type) }}, try_cast(_value as {{ type }}), raise_error({{ error }}))
+        if({{ resequencer._fits_type(given or '', type) }}, try_cast(_value as {{ type }}), raise_error({{ error }}))
         {%- endif -%}
     {%- endset -%}
     {%- do return('cast(' ~ resequencer.with_large_value('_value', sql, fitted) ~ ' as ' ~ resequencer.quoted_type(type) ~ ')') -%}
+{%- endmacro %}
+
+{% macro can_fit(given, type) -%}
+    {#- Whether fitted_value can convert values of the type `given`. -#}
+    {%- if given in [type, 'void'] or type.startswith(('string', 'variant')) -%}{%- do return(true) -%}{%- endif -%}
+    {%- set own, members = resequencer._members_of_type(given | lower), resequencer._members_of_type(type | lower) -%}
+    {%- if not members -%}
+        {%- do return(resequencer.can_cast_values(given.split(' collate')[0], type) or given[:8] == type[:8] == 'interval') -%}
+    {%- endif -%}
+    {%- for name in members if name not in own or not resequencer.can_fit(own[name], members[name]) -%}
+        {%- do return(false) -%}
+    {%- endfor -%}
+    {%- do return(own | length == members | length) -%}
 {%- endmacro %}
 
 {% macro quoted_type(type) -%}
@@ -33,12 +46,15 @@
     {%- do return(modules.re.sub('(?<=[<,])([^<>,:()]+):', '`\\1`:', type)) -%}
 {%- endmacro %}
 
-{% macro _fits_type(type) -%}
+{% macro _fits_type(given, type) -%}
     {#- A float or a double is never exact, so it may be rounded to a decimal, and any number may be rounded to it. -#}
     {%- set converted = 'try_cast(_value as ' ~ type ~ ')' -%}
     {%- set is_present = 'isnull(_value) = isnull(' ~ converted ~ ')' -%}
     {%- if type == 'float' -%}
         {{ is_present }} and (abs({{ converted }}) = double('inf')) <=> (abs(try_cast(_value as double)) = double('inf'))
+    {%- elif given.startswith('decimal') and type not in ['double', 'variant'] -%}
+        {#- Spark may round two decimals of different types before it compares them. -#}
+        try_cast({{ converted }} as {{ given }}) <=> _value
     {%- elif type.startswith('decimal') -%}
         {{ is_present }} and (typeof(_value) in ('float', 'double') or {{ converted }} <=> _value)
     {%- elif type in ['double', 'variant'] -%}
