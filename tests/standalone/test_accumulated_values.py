@@ -67,9 +67,7 @@ def test_a_value_fits_or_stops_the_query(user, session_settings):
         if wanted:
             assert [row.x for row in frame.collect()] == wanted, step
         else:
-            with pytest.raises(
-                Exception, match=r"The step of x gives a value that does not fit .* at position 2"
-            ):
+            with pytest.raises(Exception, match=r"The step of x .* does not fit .* at position 2"):
                 frame.collect()
 
 

@@ -127,7 +127,8 @@ def test_a_wrong_incremental_consumer_writes_nothing(user):
         ),
         "of_union": (CONFIG + call("new_releases", "ref('united')"), "a view that no consumer reads"),
         "other_type": (seen("row.received_at", initial={"seen": "0L"}), "gives the type timestamp, but initial gives bigint"),
-        "rounded": (seen("previous.seen + 0.125", initial={"seen": "cast(0 as decimal(38, 2))"}), "does not fit its type"),
+        "rounded": (seen("previous.seen + 0.125", initial={"seen": "cast(0 as decimal(38, 2))"}), "does not fit the type decimal(38,2)"),
+        "other_prefix": (seen(prefix="seq_"), "prefix is 'seq_', but it must be ''"),
         "no_model": (CONFIG + call("new_releases", "ref('order_events')"), "or a consumer that stores settled_run"),
         "no_column": (seen("row.versio"), "reads row.versio, which does not exist. The row has: order_id, version,"),
         "bare_column": (seen("previous.seen || version"), "`version` cannot be resolved"),
@@ -154,5 +155,5 @@ def test_a_wrong_incremental_consumer_writes_nothing(user):
     errors = user.errors("run")
     assert errors.keys() == wrong.keys()
     for name, (_, said) in wrong.items():
-        assert said in errors[name], name
+        assert said in errors[name][:1000], name
     assert not {row[1] for row in user.rows("show tables in {s}")} & wrong.keys()

@@ -122,9 +122,10 @@ def test_a_wrong_argument_of_a_state_table(refuses, arguments, said):
         ({"a": "0", "A": "0"}, {"a": "1", "A": "1"}, "differ in more than their case"),
         ({"a b": "0"}, {"a b": "1"}, "have no blank"),
         ({"a": "row.n"}, {"a": "1"}, "must be a constant"),
-        ({"a": "0"}, {"a": "previous.b"}, "The step of a reads previous.b, which does not exist. The state has: a."),
+        ({"a": "0"}, {"a": "previous.b"}, "The step of a reads previous.b, which does not exist. previous has only the entries"),
         ({"a": "0", "b": "0"}, {"a": "state.b", "b": "1"}, "state has only the entries above, which are: none."),
         *(({"a": "0"}, {"a": sql}, "must be one SQL expression") for sql in ("1, 2", "(1", "1) + (2", "case 1", "'a", "-- a")),
+        *(({"a": "0"}, {"a": sql}, "no aggregate or window") for sql in ("sum(row.n)", "lag(row.n) over (order by 1)")),
         *(({"a": "0"}, {"a": sql}, "the same in each run") for sql in ("rand() > 0", "current_date", "(select 1)")),
     ],
 )  # fmt: skip

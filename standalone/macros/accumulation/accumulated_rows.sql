@@ -116,10 +116,12 @@
 
     )
 
-    select
+    {% set state = '_part_states[int(array_position(_part_positions, ' ~ position ~ '))]' -%}
+    -- With this hint, a step fails before the write begins. Spark would otherwise bury its error in a long trace.
+    select /*+ merge(_states) */
         _released.*,
         {%- for name in plan.step %}
-        _part_states[int(array_position(_part_positions, {{ position }}))].`{{ name }}` as `{{ name }}`{{ ',' if plan.store or not loop.last }}
+        {{ state }}.`{{ name }}` as `{{ name }}`{{ ',' if plan.store or not loop.last }}
         {%- endfor %}
         {%- if plan.store %}
         {{ plan.run }}L as {{ names.state_run }},

@@ -17,10 +17,10 @@
     {%- for name, sql in step.items() -%}
         {%- do resequencer.check_argument(
             not resequencer._fields_read(initial[name]).values() | map('select') | map('list') | select | list,
-            'initial of ' ~ name, initial[name], 'a constant'
+            'initial of ' ~ name, initial[name], "a constant. To start from the first row, give a null with a type, and use nvl in the step"
         ) -%}
         {%- set read = resequencer._fields_read(sql) -%}
-        {%- do resequencer.check_fields(name, 'previous', read, step, 'The state has') -%}
+        {%- do resequencer.check_fields(name, 'previous', read, step, 'previous has only the entries of the state, which are') -%}
         {%- do resequencer.check_fields(name, 'state', read, reads, 'state has only the entries above, which are') -%}
         {%- do reads.update({name: read}) -%}
     {%- endfor -%}
@@ -51,14 +51,21 @@
         {%- do resequencer.check_argument(
             sql is string and resequencer.checked_sql(sql, "''"), what, sql, 'one SQL expression, in quotes'
         ) -%}
-        {#- A step is computed twice for most rows, and its result must not depend on the run. -#}
-        {%- set varying = 'select|(rand\\w*|uuid|uniform|shuffle|now|curdate) [(]|unix_timestamp [(] [)]'
-            ~ '|localtimestamp|current_(date|time|timestamp)' -%}
-        {%- set words = resequencer.sql_tokens(sql) | map('lower') | list -%}
-        {%- for at in range(words | length) if modules.re.match('(' ~ varying ~ ')( |$)', words[at:at + 3] | join(' ')) -%}
-            {%- do resequencer.check_argument(
-                false, what, sql, 'the same in each run, so without a subquery, the current time or a random value'
-            ) -%}
+        {%- do resequencer._check_functions(what, sql) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _check_functions(what, sql) -%}
+    {#- A step is computed twice for most rows, and its result must not depend on the run. -#}
+    {%- set varying = 'select|(rand\\w*|uuid|uniform|shuffle|now|curdate) [(]|unix_timestamp [(] [)]'
+        ~ '|localtimestamp|current_(date|time|timestamp)' -%}
+    {%- set words = resequencer.sql_tokens(sql) | map('lower') | list -%}
+    {%- for pattern, wanted in {
+        varying: 'the same in each run, so without a subquery, the current time or a random value',
+        '(over|sum|avg|count|min|max) [(]': 'SQL over one row, such as previous.total + row.amount, and no aggregate or window',
+    }.items() -%}
+        {%- for at in range(words | length) if modules.re.match('(' ~ pattern ~ ')( |$)', words[at:at + 3] | join(' ')) -%}
+            {%- do resequencer.check_argument(false, what, sql, wanted) -%}
         {%- endfor -%}
     {%- endfor -%}
 {%- endmacro %}

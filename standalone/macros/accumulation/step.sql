@@ -39,12 +39,13 @@
 
 {% macro _misfit_error(name, plan) -%}
     {#- The step repeats this SQL at each operator, so the query has the long text only once. -#}
-    format_string(_misfit, '{{ name }}', string(_state_key), row.{{ plan.releases.names.release_position }})
+    {%- set type = resequencer.sql_text(plan.types.get(name, '').partition('<')[0]) -%}
+    format_string(_misfit, '{{ name }}', {{ type }}, string(_state_key), row.{{ plan.releases.names.release_position }})
 {%- endmacro %}
 
 {% macro misfit_text() -%}
     {%- do return(resequencer.sql_text(
-        'The step of %s gives a value that does not fit its type, in the sequence %s at position %s. Nothing was written.'
-        ~ ' Fix: give a wider type in initial, or convert or round the value in step. Then run the model with --full-refresh.'
+        'The step of %s overflows, divides by zero, or gives a value that does not fit the type %s, in the sequence %s at position %s.'
+        ~ ' Fix: give a wider type in initial, or convert or round the value in step. A model with stored rows then needs a full refresh.'
     )) -%}
 {%- endmacro %}

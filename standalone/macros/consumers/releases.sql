@@ -10,9 +10,12 @@
     {%- do resequencer.check_prefix(prefix) -%}
     {%- set names, types = resequencer.consumer_names(prefix), resequencer.known_columns(relation) -%}
     {%- set is_model, is_consumer = names.last_run in types, names.settled_run in types and names.run_id in types -%}
+    {%- for name in types if name.endswith('settled_run') and needs_runs and names.settled_run not in types -%}
+        {%- do resequencer.check_argument(false, 'prefix', prefix, name[:-11] | pprint ~ ', as in ' ~ relation) -%}
+    {%- endfor -%}
     {%- do resequencer.check_argument(
         is_model or is_consumer or not types or not needs_runs, 'relation', relation | string,
-        'a model of final verdicts with the same prefix, or a consumer that stores ' ~ names.settled_run ~ ' and ' ~ names.run_id
+        'a model of final verdicts, or a consumer that stores ' ~ names.settled_run ~ ' and ' ~ names.run_id
     ) -%}
 
     {%- set hidden, columns = [names.run_id, names.state_run, names.state_definition] + ['_row_key'] * is_model, {} -%}
