@@ -85,6 +85,8 @@ def follow_in_runs(user, rows, order, recipes, run_count, seed):
     assert count > len(rows) // 3
     assert all(READS_SUMMARY in one.node.compiled_code for one in results) == (FILE_FORMAT == "delta")
 
+    # A view is read without the higher limit that a run sets on Spark 3.5.
+    user.rows("reset spark.sql.analyzer.maxIterations")
     plain = user.compiled(*(TEXTS[recipe].replace(f" store={FILE_FORMAT!r},", "") for recipe in recipes))
     for recipe, query in zip(recipes, plain, strict=True):
         assert_follows(user, recipe, f"({query})")

@@ -49,7 +49,7 @@
 
     _newest_states as (
 
-        {{ resequencer.newest_states('_stored_states left semi join _keyed_rows using (_state_key)') }}
+        {{ resequencer.newest_states('_stored_states left semi join _keyed_rows on _stored_states._state_key = _keyed_rows._state_key') }}
 
     ),
 
@@ -58,7 +58,7 @@
 
         -- Each sequence continues from its stored state, if its new rows follow that one.
         select
-            _state_key,
+            _sequences._state_key,
             {{ resequencer.misfit_text() }} as _misfit,
             {%- set stored_position = 'nvl(_state_position, 0)' if is_continued else '0' %}
             case
@@ -66,7 +66,7 @@
                     then raise_error({{ resequencer._repeated_rows_error(plan.releases.relation) }})
                 {%- if plan.has_all_rows %}
                 when _last > {{ stored_position }} + _count
-                    then raise_error({{ resequencer.missing_rows_error(plan.releases.relation, '_state_key') }})
+                    then raise_error({{ resequencer.missing_rows_error(plan.releases.relation, '_sequences._state_key') }})
                 {%- endif %}
                 else _parts
             end as _parts,
@@ -75,7 +75,10 @@
             {%- else %}
             {{ 'nvl(_state, ' ~ initial ~ ')' if is_continued else initial }} as _start
             {%- endif %}
-        from _sequences{{ ' left join _newest_states using (_state_key)' if is_continued }}
+        from _sequences
+        {%- if is_continued %}
+        left join _newest_states on _sequences._state_key = _newest_states._state_key
+        {%- endif %}
 
     ),
 
@@ -85,7 +88,7 @@
         select
             _state_key,
             _misfit,
-            inline(arrays_zip(_parts, array(_start) ||
+            inline(arrays_zip(_parts, concat(array(_start),
                 {% call resequencer.fold_in_parts(
                     'slice(_parts, 1, size(_parts) - 1)', 'struct(_start as newest, slice(array(_start), 1, 0) as starts)',
                     ['newest', 'starts'], {'starts': 'true'}
@@ -95,7 +98,7 @@
                     _after -> struct(_after as newest, _before.starts || array(_after) as starts)
                 )
                 {%- endcall %}.starts
-            )) as (_rows, _start)
+            ))) as (_rows, _start)
         from _begun
 
     ),
@@ -105,7 +108,7 @@
         -- The second pass gives the state after each row of a part.
         -- Spark generates no code within zip_with. A step's code would be too long for the JVM to compile.
         select
-            struct(_state_key, _rows[0].{{ position }} div 16) as _part_key,
+            {{ resequencer.numbered_struct(['_state_key', '_rows[0].' ~ position ~ ' div 16']) }} as _part_key,
             _rows.{{ position }} as _part_positions,
             zip_with(array(_rows), array(_start), (_part, _first) -> aggregate(
                 _part,
@@ -128,7 +131,7 @@
         {{ plan.definition }}L as {{ names.state_definition }}
         {%- endif %}
     from _released
-    {%- set part_key = 'struct(' ~ key ~ ', ' ~ position ~ ' div 16)' %}
+    {%- set part_key = resequencer.numbered_struct([key, position ~ ' div 16']) %}
     inner join _states
         on {{ resequencer.hash_of_key(part_key) }} = {{ resequencer.hash_of_key('_part_key') }}
         and {{ part_key }} = _part_key
@@ -142,7 +145,7 @@
 {%- endmacro %}
 
 {% macro _repeated_rows_error(relation) -%}
-    {{ resequencer.sql_text(relation ~ ' gives a release position twice in the sequence ') }} || string(_state_key)
+    {{ resequencer.sql_text(relation ~ ' gives a release position twice in the sequence ') }} || string(_sequences._state_key)
     || {{ resequencer.sql_text(
         '. Fix: give the argument sequence as in the call of resequence.'
         ~ ' If you have erased that sequence or judged it again, delete it from ' ~ model.name ~ ', too.'
