@@ -131,9 +131,12 @@
     {%- if resequencer.is_incremental_model() and load_relation(this) and not resequencer.can_read_replaced_table() -%}
         {%- set query -%}
             select raise_error({{ resequencer.missing_rows_error(releases.relation, '_state_key') }})
-            from (select {{ resequencer.key_of_state(call.sequence) }} as _state_key, {{ position }} from {{ releases.relation }})
-            group by _state_key
-            having max({{ position }}) <> count({{ position }})
+            from (
+                select {{ resequencer.key_of_state(call.sequence) }} as _state_key, max({{ position }}) > count({{ position }}) as _lacks
+                from {{ releases.relation }}
+                group by 1
+            )
+            where _lacks
         {%- endset -%}
         {%- do run_query(query) -%}
     {%- endif -%}
