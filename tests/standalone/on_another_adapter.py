@@ -83,7 +83,7 @@ def test_every_macro_builds_twice(user):
         "select version, reason from {s}.final_events where order_id = 8": [(1, None), (2, "late"), (4, None)],
         "select min(late_count), max(late_count) > 0 from {s}.trade_off": [(0, True)],
         "select order_id, next_expected from {s}.final_status": [(7, 6), (8, 5)],
-        "select versions from {s}.seen where order_id = 7": [("1",), ("12",), ("124",), ("1245",)],
+        "select versions from {s}.seen where order_id = 7": [("1",), ("12",), ("123",), ("1234",), ("12345",)],
         "select order_id, range_start, range_end from {s}.order_gaps": [(8, 3, 3)],
         "select order_id, released_count from {s}.order_status": [(7, 4), (8, 3)],
         "select id, tier, is_deleted from {s}.customers": [(1, "gold", False), (2, "basic", True), (3, "new", False)],

@@ -72,7 +72,7 @@
 
 {% macro _fields_read(sql) -%}
     {%- set read = {'row': [], 'previous': [], 'state': []} -%}
-    {%- for token in resequencer.sql_tokens(sql) if not modules.re.match('[rRxX]?[\'"]|[.]', token) -%}
+    {%- for token in resequencer.sql_tokens(sql) if not modules.re.match('([rRxX]?[\'"]|[.])', token) -%}
         {%- set names = modules.re.findall('(?:`[^`]*`)+|\\w+', token) + ['', ''] -%}
         {%- set struct, field = names[0] | trim('`') | lower, modules.re.sub('`(`?)', '\\1', names[1]) -%}
         {%- do read[struct].append(field or none) if struct in read -%}
