@@ -17,7 +17,10 @@
 {%- endmacro %}
 
 {% macro next_state(plan) -%}
-    {#- SQL over `previous` and `row` for the state after that row. `state` is bound anew only where an entry reads one that it lacks. -#}
+    {#-
+        SQL over `previous` and `row` for the state after that row.
+        If an entry reads a field that `state` does not have yet, a further lambda binds `state` to all entries above it.
+    -#}
     {%- set bindings, bound, values = [], [], {} -%}
     {%- for name, sql in plan.step.items() -%}
         {%- if plan.reads[name].state | map('lower') | reject('in', bound | map('lower') | list) | list -%}
@@ -38,7 +41,7 @@
 {%- endmacro %}
 
 {% macro _misfit_error(name, plan) -%}
-    {#- The step repeats this SQL at each operator, so the query has the long text only once. -#}
+    {#- The step repeats this SQL at each operator. The long message is therefore in the column `_misfit`. -#}
     {%- set type = resequencer.sql_text(plan.types.get(name, '').partition('<')[0]) -%}
     format_string(_misfit, '{{ name }}', {{ type }}, string(_state_key), row.{{ plan.releases.names.release_position }})
 {%- endmacro %}

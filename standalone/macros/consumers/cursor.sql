@@ -38,7 +38,7 @@
 {%- endmacro %}
 
 {% macro _check_one_input(releases) -%}
-    {#- Each table has come to another run, so one column cannot be the cursor of two. dbt keeps a result while it compiles one model. -#}
+    {#- One column cannot be the cursor of two tables. dbt's store_result remembers the input of an earlier call in this model. -#}
     {%- set key, relation = 'resequencer_input_of_' ~ releases.names.settled_run, releases.relation | string -%}
     {%- set earlier, node = load_result(key), resequencer.node_behind(relation) -%}
     {%- set behind = resequencer._tables_with_runs(node, {}) if node and node.config.materialized != 'incremental' else [] -%}

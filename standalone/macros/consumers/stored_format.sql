@@ -1,4 +1,4 @@
-{#- Users' tables have these columns and this hash, so they must not change. tests/standalone/test_accumulate.py pins them. -#}
+{#- Users' tables have these columns and this hash, so they must not change. tests/standalone/test_consumers.py pins them. -#}
 
 {% macro consumer_names(prefix) -%}
     {#-
