@@ -279,7 +279,7 @@ def test_private_macros_are_not_in_the_menu(page: Page, site: Path) -> None:
     own = [macro for macro in manifest["macros"].values() if macro["package_name"] == "resequencer"]
     shown = {macro["name"] for macro in own if macro["docs"]["show"]}
     assert {"hl7", "new_batches", "explain_match", "test_unique_together"} <= shown
-    assert len(shown) < 50 < len(own)
+    assert {"unread_releases", "run_upkeep"} <= {macro["name"] for macro in own} - shown
     page.goto(f"{site.as_uri()}#!/macro/macro.resequencer.test_unique_together")
     expect(page.get_by_role("cell", name="columns", exact=True)).to_be_visible()
 
