@@ -42,7 +42,7 @@ _VIEW = """
     select position as _position, message_id as id, sequence_id as sender, sequence_number as number, sent_at, arrived_at as received_at, body
     from {}
 """
-_CALL = "{{ resequencer.resequence(%s, sequence='sender', arrived_at='received_at', bake_time='%s', store='delta', %s) }}"
+_CALL = "{{ resequencer.resequence(%s, sequence='sender', arrived_at='received_at', bake_time='%s', store='%s', %s) }}"
 
 
 @dataclass(frozen=True)
@@ -63,6 +63,8 @@ class Feed:
 
     After the first `count` messages, 1% begin a new sequence.
     """
+
+    store = "delta"
 
     def __init__(self, lake: Lake, name: str, count: int, shape: Shape = LONG) -> None:
         self.lake, self.name, self._shape, self._time = lake, name, shape, 0
@@ -88,7 +90,7 @@ class Feed:
         query = self.arrivals(begin, self._time)
         rows = self.lake.spark.sql(f"({query}) union all ({more})" if more else query)
         rows = rows.coalesce(1) if count <= SMALL else rows
-        rows.write.format("delta").mode("append").saveAsTable(self.table)
+        rows.write.format(self.store).mode("append").saveAsTable(self.table)
         # The first reader of a new version pays for Delta's list of files. That should be no model's cost alone.
         self.lake.spark.table(self.table).where("position < 0").collect()
 
@@ -123,7 +125,7 @@ class Feed:
     def call(self, order: str, as_cte: bool = False) -> str:
         """The README's call over the view."""
         cte = f"with feed as (select * from {self.view}) " if as_cte else ""
-        return cte + _CALL % (repr("feed" if as_cte else self.view), BAKE_TIME, order)
+        return cte + _CALL % (repr("feed" if as_cte else self.view), BAKE_TIME, self.store, order)
 
     def model(self, name: str, order: str = BY_NUMBER, checkout: Path = ROOT) -> Model:
         """A model of that call, with the macros of a checkout."""
@@ -140,6 +142,17 @@ class Feed:
             < 2
         ):
             raise SystemExit("The model has no late row or no copy.")
+
+
+class IcebergFeed(Feed):
+    """The same feed and models on Iceberg."""
+
+    store = "iceberg"
+
+    def define_view(self, old: str = "", new: str = "") -> None:
+        """Create a temporary staging view, because Iceberg's catalog has no views."""
+        self.view = self.name
+        self.lake.spark.sql(_VIEW.replace(old, new).format(self.table)).createOrReplaceTempView(self.view)
 
 
 class Model:

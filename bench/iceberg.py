@@ -2,6 +2,7 @@
 
 A time is dbt's compile and execute time of the model, on one running Spark. The input is an Iceberg table.
 Each run reads the newest stored load again, so batch 1 also reads the whole first load.
+With --arrivals, it times the row long-number on Iceberg instead.
 """
 
 import argparse
@@ -12,7 +13,9 @@ from tempfile import TemporaryDirectory
 
 from pyspark.sql import SparkSession
 
-from bench.lake import Lake
+from bench.feed import IcebergFeed
+from bench.lake import ROOT, Lake
+from bench.long_history import LongHistory
 from bench.macro import model_seconds, user_project
 
 _PROFILE = "resequencer: {outputs: {default: {type: spark, method: session, host: NA, schema: macro}}}"
@@ -45,7 +48,7 @@ def _start_spark(home: Path, jar: Path) -> SparkSession:
 
 
 def _load_keys(spark: SparkSession, keys: int) -> None:
-    spark.sql("create schema macro")
+    spark.sql("create schema if not exists macro")
     spark.range(keys).selectExpr(
         "id", "0L as lsn", "'I' as op", "md5(string(id)) as payload", "0L as loaded_at"
     ).writeTo("macro.changes").using("iceberg").create()
@@ -82,35 +85,45 @@ def _check_scans(spark: SparkSession, compiled: str, cursor: int) -> None:
     print(f"loaded_at >= {cursor} reaches every scan of the input ({len(scans)})")
 
 
-def main() -> None:
+def _time_state(lake: Lake, keys: int, changes: int, batches: int) -> None:
     """Print the time of each run, then check the rows and the last run's plan."""
+
+    def run(label: str) -> None:
+        print(f"{label}: {model_seconds(lake, lake.project):.1f} s", flush=True)
+
+    _load_keys(lake.spark, keys)
+    run(f"first load of {keys} keys")
+    for batch in range(1, batches + 1):
+        _load_batch(lake.spark, keys, changes, batch)
+        run(f"batch {batch} of {changes} changes")
+    run("nothing new")
+    _check_rows(lake.spark)
+    _check_scans(lake.spark, (lake.target() / "compiled/user/models/latest.sql").read_text(), batches)
+
+
+def main() -> None:
+    """Run the benchmark that the arguments select."""
     parser = argparse.ArgumentParser(prog="python -m bench.iceberg", description=__doc__)
     parser.add_argument("jar", type=Path, help="iceberg-spark-runtime for the installed Spark")
     parser.add_argument("--keys", type=int, default=200_000)
     parser.add_argument("--changes", type=int, default=10_000, help="rows in each batch")
     parser.add_argument("--batches", type=int, default=4)
+    parser.add_argument("--arrivals", type=int, help="rows in the shorter history of long-number")
     asked = parser.parse_args()
     if not asked.jar.is_file():
         parser.error(f"{asked.jar} is not a file")
     if min(asked.keys, asked.changes) < 1 or not 0 <= asked.batches < 1000:
         parser.error("--keys and --changes must be positive, and --batches from 0 to 999")
 
-    with TemporaryDirectory() as folder, _start_spark(home := Path(folder), asked.jar) as spark:
-        _load_keys(spark, asked.keys)
+    with TemporaryDirectory() as folder, _start_spark(home := Path(folder), asked.jar):
         (home / "profiles.yml").write_text(_PROFILE)
         project = user_project(home / "latest", _MODEL)
         lake = Lake(home, profiles=home, project=project)
-
-        def run(label: str) -> None:
-            print(f"{label}: {model_seconds(lake, project):.1f} s", flush=True)
-
-        run(f"first load of {asked.keys} keys")
-        for batch in range(1, asked.batches + 1):
-            _load_batch(spark, asked.keys, asked.changes, batch)
-            run(f"batch {batch} of {asked.changes} changes")
-        run("nothing new")
-        _check_rows(spark)
-        _check_scans(spark, (lake.target() / "compiled/user/models/latest.sql").read_text(), asked.batches)
+        if asked.arrivals:
+            (measure,) = LongHistory(lake, asked.arrivals, 3, ROOT, IcebergFeed).measure(["long-number"])
+            print(f"{measure.what}: {measure.ratio:.2f} times as long as {measure.against}")
+        else:
+            _time_state(lake, asked.keys, asked.changes, asked.batches)
 
 
 if __name__ == "__main__":

@@ -35,8 +35,9 @@ Side = tuple[Feed, Model]
 class LongHistory:
     """The rows, for a short history of `count` rows."""
 
-    def __init__(self, lake: Lake, count: int, rounds: int, baseline: Path) -> None:
+    def __init__(self, lake: Lake, count: int, rounds: int, baseline: Path, feed: type[Feed] = Feed) -> None:
         self._lake, self._count, self._rounds, self._baseline = lake, count, rounds, baseline
+        self._feed = feed
         self._after = f"after {_TIMES_AS_LONG * count:,} rows"
 
     def measure(self, chosen: Collection[str]) -> Iterator[Measure]:
@@ -77,7 +78,7 @@ class LongHistory:
 
     def _feeds(self, name: str, shape: Shape) -> list[Feed]:
         sizes = {"long": _TIMES_AS_LONG * self._count, "short": self._count}
-        return [Feed(self._lake, f"{name}_{length}", size, shape) for length, size in sizes.items()]
+        return [self._feed(self._lake, f"{name}_{length}", size, shape) for length, size in sizes.items()]
 
     def _built(self, name: str, shape: Shape, order: str = BY_NUMBER) -> list[Side]:
         """The long and the short history, each with its model."""
