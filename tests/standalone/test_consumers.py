@@ -116,6 +116,31 @@ def test_incremental_consumers_read_each_row_once(user):
     assert user.rows("select seen from {s}.seen where version = 4") == [("4321",)]
 
 
+def test_delete_old_rows_keeps_the_rows_that_an_incremental_consumer_has_not_read(user):
+    def versions_after_deleting():
+        arguments = "{model: ordered_versions, older_than: 90d}"
+        user.dbt("run-operation", "resequencer.delete_old_rows", "--args", arguments)
+        return [row[0] for row in user.rows("select version from {s}.ordered_versions order by 1")]
+
+    def release(*versions):
+        land(user, *((7, version, version) for version in versions))
+        user.dbt("run", "--select", "+ordered_versions")
+
+    consumer = f"{CONFIG} select version, SETTLED_RUN, settled_run_id from ({RELEASES})"
+    user.models(ordered_versions=MODEL, consumer=consumer)
+    release(1, 2, 3)
+    release(4, 5)
+    assert versions_after_deleting() == [1, 2, 3, 4, 5]
+
+    user.dbt("run", "--select", "consumer")
+    release(6, 7)
+    release(8)
+    assert versions_after_deleting() == [1, 4, 5, 6, 7, 8]
+    assert f"{user.schema}.consumer has no row after run 2" in user.log[0]
+    user.dbt("run", "--select", "consumer")
+    assert user.rows("select count(*), sum(version) from {s}.consumer") == [(8, 36)]
+
+
 def test_a_wrong_incremental_consumer_writes_nothing(user):
     land(user, (7, 1, 0), (8, 1, 0))
     other = call("new_releases", "ref('consumer')")

@@ -1,11 +1,12 @@
 """The operation erase leaves no copy of a value in any file."""
 
 import json
+import os
 import shlex
 from pathlib import Path
 
 from tests.support.manual import blocks, read
-from tests.support.user_project import FILE_FORMAT, call
+from tests.support.user_project import FILE_FORMAT, call, merged_by
 
 MARKED_DELETES = {
     "delta": {"delta.enableDeletionVectors": "true", "delta.enableChangeDataFeed": "true"},
@@ -13,11 +14,13 @@ MARKED_DELETES = {
 }[FILE_FORMAT]
 
 
-def values_in_files(user, column):
+def files_of(user, pattern):
     warehouse = Path(user.spark.conf.get("spark.sql.warehouse.dir").removeprefix("file:"))
-    files = [
-        str(one) for one in warehouse.glob(f"{user.schema}*/**/*.parquet") if "_delta_log" not in str(one)
-    ]
+    return sorted(warehouse.glob(f"{user.schema}*/{pattern}"))
+
+
+def values_in_files(user, column):
+    files = [str(one) for one in files_of(user, "**/*.parquet") if "_delta_log" not in str(one)]
     return {row[0] for row in user.spark.read.schema(column).parquet(*files).collect()} - {None}
 
 
@@ -66,17 +69,17 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
     land((7, 1, "erased"), (8, 1, "kept"))
     land((7, 2, "erased too"))
 
-    assert "still has these rows" in user.refusal(
-        *erase("final-verdicts", (", also: [shop.order_events]", ""))
-    )
+    assert "still has these rows" in user.refusal(*erase("final-verdicts", ("order_events", "customers")))
+    assert len(user.rows("select * from {s}.customers")) == 3
     assert emails_in_files(user) == {"erased", "erased too", "kept"}
     assert ids_in_summary_files(user) == ({7, 8} if FILE_FORMAT == "delta" else set())
     user.dbt(*erase("final-verdicts"))
     assert 7 not in ids_in_summary_files(user)
     assert user.log == [
-        f"{user.schema}.{name}: 2 rows are erased." for name in ("order_events", "ordered_versions")
+        "Erasing the rows with id = 7.",
+        *(f"{user.schema}.{name}: 2 rows are erased." for name in ("order_events", "ordered_versions")),
     ]
-    user.dbt(*erase("state-tables", (", also: [shop.changes]", "")))
+    user.dbt(*erase("state-tables", ("7, also: [shop.changes]", '"7.0"')))
     assert emails_in_files(user) == {"kept"}
     assert "Retention" not in str(user.rows("show tblproperties {s}.customers"))
 
@@ -86,3 +89,68 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
         ("kept", 1),
         ("new", 3),
     ]
+
+
+def age_the_log(user):
+    """Delta deletes the commits of over 30 days when it writes a checkpoint."""
+    properties = "delta.checkpointInterval = 1, delta.deletedFileRetentionDuration = 'interval 9 days'"
+    user.rows(f"alter table {{s}}.events set tblproperties ({properties})")
+    for number, file in enumerate(files_of(user, "events/_delta_log/0*")):
+        os.utime(file, (10**9 + number, 10**9 + number))
+    user.rows("alter table {s}.events set tblproperties (note = 'today')")
+    assert not files_of(user, f"events/_delta_log/{0:020}.json")
+
+
+def test_erase_finishes_in_an_incremental_project_or_names_the_remaining_copies(user, session_settings):
+    session_settings({"spark.sql.sources.parallelPartitionDiscovery.parallelism": "33"})
+
+    def erase(*also, sequence="'1.10'"):
+        tables = ", ".join(f"{user.schema}.{name}" for name in also)
+        arguments = f"{{model: ordered, sequence: {sequence}, also: [{tables}]}}"
+        return "run-operation", "resequencer.erase", "--args", arguments
+
+    def interrupt(sql):
+        if sql.rstrip().endswith(f"vacuum {user.schema}.events"):
+            raise RuntimeError("interrupted")
+
+    user.rows(
+        f"create table {{s}}.events using {FILE_FORMAT} as"
+        " select * from values ('1.10', 1, 'erased'), ('1.1', 1, 'kept') as events(id, n, email)"
+    )
+    ordered = call("resequence", "ref('staged')", sequence="id", number="n", arrived_at="timestamp_seconds(n)", store=FILE_FORMAT)  # fmt: skip
+    user.models(
+        staged=f"select * from {user.schema}.events",
+        bake_times="select '1.1' as id, 0 as bake_time_ms",
+        ordered=ordered.replace(") }}", ", bake_time_overrides=ref('bake_times')) }}"),
+        consumer=merged_by("settled_run") + call("new_releases", "ref('ordered')"),
+        total=f"{{{{ config(materialized='table', file_format='{FILE_FORMAT}') }}}} select count(*) as n from {{{{ ref('consumer') }}}}",
+    )
+    user.dbt("run")
+    inputs = ["events"] if FILE_FORMAT == "delta" else ["events", "staged"]
+
+    assert "must be in quotes" in user.refusal(*erase(*inputs, sequence="1.10"))
+    assert "must be in quotes" in user.refusal(*erase(*inputs, sequence="007"))
+    assert "total lacks the column id" in user.refusal(*erase(*inputs, "total"))
+    locked = {"delta": "delta.appendOnly = true", "iceberg": "gc.enabled = false"}[FILE_FORMAT]
+    user.rows(f"create table {{s}}.locked (id string) using {FILE_FORMAT} tblproperties ({locked})")
+    assert locked in user.refusal(*erase(*inputs, "locked"))
+    assert "staged still has these rows" in user.refusal(*erase())
+    assert len(user.rows("select * from {s}.events union all select id, n, email from {s}.ordered")) == 4
+
+    remaining = f"{user.schema}.consumer."
+    if FILE_FORMAT == "delta":
+        age_the_log(user)
+        with user.statements(interrupt):
+            assert "interrupted" in user.refusal(*erase("events"))
+    else:
+        user.rows("alter table {s}.events create tag audit")
+        remaining = f"{user.schema}.events version as of 'audit', {remaining}"
+    assert f"rows with id = '1.10' are still in: {remaining}" in user.refusal(*erase(*inputs))
+    assert user.log[-1].startswith(f"{user.schema}.total cannot be checked")
+
+    if FILE_FORMAT == "iceberg":
+        user.rows("alter table {s}.events drop tag audit")
+    user.dbt(*erase(*inputs, "consumer"))
+    assert emails_in_files(user) == {"kept"}
+    retentions = [value for name, value in user.rows("show tblproperties {s}.events") if "etention" in name]
+    assert retentions == ["interval 9 days"] * (FILE_FORMAT == "delta")

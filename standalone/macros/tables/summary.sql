@@ -77,7 +77,7 @@
 {% macro empty_summary(model_table) -%}
     {#- A summary has the values of sequences and ids. This removes them from its files. -#}
     {%- do run_query('delete from ' ~ resequencer.summary_table(model_table)) -%}
-    {%- do resequencer.purge_deleted_rows(resequencer.summary_table(model_table), 'delta') -%}
+    {%- do resequencer.purge_deleted_rows(resequencer.summary_table(model_table)) -%}
 {%- endmacro %}
 
 {% macro drop_summary() -%}

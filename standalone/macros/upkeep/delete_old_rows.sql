@@ -10,14 +10,31 @@
     {%- set rule = resequencer.ordering_rule(named.table, loaded_at=node.config.meta.resequencer_input.loaded_at, **named.arguments) -%}
     {%- set names = resequencer.verdict_names(rule.prefix, rule.is_sorted) -%}
     {%- set row_key, count = resequencer.stored_row_key(named.table, names), 'select count(*) from ' ~ named.table -%}
+    {%- set read_run = resequencer._run_that_consumers_have_read(node, names) -%}
     {%- set before = run_query(count).rows[0][0] -%}
     {%- do run_query(
         'merge into ' ~ named.table ~ ' as stored using (' ~ resequencer._old_rows(named.table, input, rule, names, row_key, age_us)
-        ~ ') as old on stored.' ~ row_key ~ ' = old.row_key when matched then delete'
+        ~ ') as old on stored.' ~ row_key ~ ' = old.row_key when matched and stored.' ~ names.settled_run ~ ' < ' ~ read_run
+        ~ ' then delete'
     ) -%}
     {%- set after = run_query(count).rows[0][0] | int -%}
     {%- set deleted = resequencer.counted(before | int - after, 'row is', 'rows are') -%}
     {%- do print('{}: {} deleted, and {:,} left.'.format(model, deleted, after)) -%}
+{%- endmacro %}
+
+{% macro _run_that_consumers_have_read(node, names) -%}
+    {#- The lowest cursor among the model's consumers. The rows of that run stay, too, because a consumer looks them up. -#}
+    {%- set newest = resequencer.size_of_model(node.relation_name, names.settled_run).run -%}
+    {%- set runs = [newest + 1] -%}
+    {%- for child in resequencer.tables_downstream(node) if child.is_incremental and child.is_nearest -%}
+        {#- Another model of final verdicts counts its own runs. -#}
+        {%- set has_cursor = resequencer.stored_type(names.settled_run, child.types) and names.last_run not in child.types -%}
+        {%- set run = resequencer.size_of_model(child.table, names.settled_run).run if has_cursor
+            else 0 if child.is_consumer and not child.types else newest + 1 -%}
+        {%- do runs.append(run) -%}
+        {%- do print(child.table ~ ' has no row after run ' ~ run ~ ', so the rows from that run on are kept for it.') if run < newest -%}
+    {%- endfor -%}
+    {%- do return(runs | min) -%}
 {%- endmacro %}
 
 {% macro _old_rows(table, input, rule, names, row_key, age_us) -%}

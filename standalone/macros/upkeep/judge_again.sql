@@ -6,13 +6,13 @@
     {%- set node = resequencer.model_with('name', model, 'model', model) -%}
     {%- set named = resequencer.named_model(model, node) -%}
     {%- set table, names = named.table, resequencer.verdict_names(named.arguments.prefix) -%}
-    {%- set rows = resequencer.rows_with_values(resequencer.list_argument('sequence', named.arguments.sequence), 'sequence', sequence) -%}
+    {%- set rows = resequencer.chosen_rows(table, resequencer.list_argument('sequence', named.arguments.sequence), 'sequence', sequence) -%}
     {%- do resequencer.check_sql_argument('reject', reject) -%}
     {%- set consumers = resequencer.list_argument('also', also, 'a table or a list of tables') -%}
     {%- do resequencer._check_consumers_are_named(node, names, consumers) if also != [] -%}
 
     {%- set is_rejected = '(' ~ (reject or 'false') ~ '\n) is true' -%}
-    {%- set rows_to_change = rows ~ ' and ' ~ names.verdict ~ " <> 'failure'" -%}
+    {%- set rows_to_change = rows.condition ~ ' and ' ~ names.verdict ~ " <> 'failure'" -%}
     {%- set counts -%}
         select
             count(*) as row_count, count_if({{ is_rejected }}) as rejected_count,
@@ -25,14 +25,13 @@
     {%- do resequencer.check_argument(not reject or found.rejected_count, 'reject', reject, 'true for a valid row of that sequence') -%}
     {%- do resequencer.check_argument(not found.lacks_rows, 'sequence', sequence, 'a sequence whose old rows have not been deleted') -%}
 
-    {%- set stored = resequencer.types_of_columns(table) -%}
-    {%- set others = resequencer.columns_not_named_in(stored, resequencer.list_argument('sequence', named.arguments.sequence)) -%}
     {%- for consumer in consumers -%}
         {%- set types = resequencer.types_of_columns(consumer) -%}
         {%- do resequencer.check_argument(
-            names.settled_run in types and names.last_run not in types, 'also', consumer, 'a consumer of new_releases'
+            resequencer.stored_type(names.settled_run, types) and names.last_run not in types, 'also', consumer,
+            'a consumer of new_releases'
         ) -%}
-        {%- for name in stored if name not in others and not resequencer.stored_type(name, types) -%}
+        {%- for name in resequencer.lacking_columns(rows, types) -%}
             {%- do exceptions.raise_compiler_error(
                 consumer ~ ' lacks the column ' ~ name ~ ', so the sequence cannot be deleted from it. Nothing is changed.'
                 ~ ' Fix: give also: [], and then run the consumers with --full-refresh.'
@@ -40,12 +39,12 @@
         {%- endfor -%}
     {%- endfor -%}
     {%- for consumer in consumers -%}
-        {%- do run_query('delete from ' ~ consumer ~ ' where ' ~ rows) -%}
+        {%- do run_query('delete from ' ~ consumer ~ ' where ' ~ rows.condition) -%}
         {%- do print(consumer ~ ': the sequence is deleted.') -%}
     {%- endfor -%}
 
     {#- A rejected row stays stored, so the input cannot bring it back. -#}
-    {%- set changes = [] -%}
+    {%- set changes, stored = [], resequencer.types_of_columns(table) -%}
     {%- for name, (if_rejected, otherwise) in {
         names.verdict: ("'failure'", "'pending'"), names.reason: ("'rejected'", "'reopened'"),
         names.settled_run: (names.run, 'null'), names.settled_at: ('timestamp_micros(' ~ names.arrived_us ~ ')', 'null'),
@@ -63,27 +62,15 @@
 {%- endmacro %}
 
 {% macro _check_consumers_are_named(node, names, named) -%}
-    {%- set consumers = resequencer._consumers_of(node.unique_id, names, []) | unique | list -%}
-    {%- set given = named | map('lower') | map('replace', '`', '') | list -%}
-    {%- if consumers | map('lower') | map('replace', '`', '') | reject('in', given) | list -%}
+    {#- The consumers are the nearest incremental models, and the further ones that store a run. -#}
+    {%- set consumers = [] -%}
+    {%- for child in resequencer.tables_downstream(node) if child.is_incremental and child.types -%}
+        {%- do consumers.append(child.table) if child.is_nearest or resequencer.stored_type(names.settled_run, child.types) -%}
+    {%- endfor -%}
+    {%- for consumer in consumers if not resequencer.is_listed_table(consumer, named) -%}
         {%- do exceptions.raise_compiler_error(
             'The next run releases this sequence again, so its consumers would have its rows twice. Fix: give the argument also: ['
             ~ consumers | join(', ') ~ '] to delete the sequence from them, or also: [] if you then run them with --full-refresh.'
         ) -%}
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro _consumers_of(unique_id, names, visited, is_nearest=true) -%}
-    {#- The tables of the nearest incremental models downstream, and of the further ones that store a run. -#}
-    {%- if [unique_id, is_nearest] in visited -%}{%- do return([]) -%}{%- endif -%}
-    {%- do visited.append([unique_id, is_nearest]) -%}
-    {%- set consumers = [] -%}
-    {%- for node in graph.nodes.values() if node.resource_type == 'model' and unique_id in node.depends_on.get('nodes', []) -%}
-        {%- set is_incremental = node.config.materialized == 'incremental' -%}
-        {%- set table = is_incremental and adapter.get_relation(database=node.database, schema=node.schema, identifier=node.alias) -%}
-        {%- set columns = resequencer.types_of_columns(table) if table and not is_nearest else {} -%}
-        {%- do consumers.append(node.relation_name) if table and (is_nearest or names.settled_run in columns) -%}
-        {%- do consumers.extend(resequencer._consumers_of(node.unique_id, names, visited, is_nearest and not is_incremental)) -%}
     {%- endfor -%}
-    {%- do return(consumers) -%}
 {%- endmacro %}

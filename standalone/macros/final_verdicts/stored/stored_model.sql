@@ -58,10 +58,19 @@
 
 {% macro input_of_model(node) -%}
     {#- For an operation: the table or view that a model reads. It is none for a CTE, or if the model reads several. -#}
-    {%- set name, parents = node.config.meta.get('resequencer_input', {}).get('name'), node.depends_on.get('nodes', []) -%}
-    {%- if name or parents | length != 1 -%}{%- do return(name if name and not resequencer.is_cte(name) else none) -%}{%- endif -%}
-    {%- set parent = graph.nodes.get(parents[0]) or graph.sources[parents[0]] -%}
-    {%- do return(none if parent.config.get('materialized') == 'ephemeral' else parent.relation_name) -%}
+    {%- set name, inputs = node.config.meta.get('resequencer_input', {}).get('name'), [] -%}
+    {%- if name -%}{%- do return(none if resequencer.is_cte(name) else name) -%}{%- endif -%}
+    {#- The parse cannot name a ref(), so the overrides are recognized by their column. Ephemeral ones are found in the call's text. -#}
+    {%- set ids = node.depends_on.get('nodes', []) -%}
+    {%- for id in ids -%}
+        {%- set parent = graph.nodes.get(id) or graph.sources[id] -%}
+        {%- set table = none if parent.config.get('materialized') == 'ephemeral' else parent.relation_name -%}
+        {%- set is_overrides = ids | length > 1 and 'bake_time_overrides' in node.raw_code
+            and (resequencer.stored_type('bake_time_ms', resequencer.types_of_columns(table)) if table
+                else modules.re.search('bake_time_overrides\\W+ref\\W+' ~ parent.name ~ '\\W', node.raw_code)) -%}
+        {%- do inputs.append(table) if not is_overrides -%}
+    {%- endfor -%}
+    {%- do return(inputs[0] if inputs | length == 1 else none) -%}
 {%- endmacro %}
 
 {% macro rows_with_values(columns, argument, given) -%}
