@@ -1,6 +1,7 @@
 """Every macro through another adapter. test_standalone_versions.py runs this file in an environment with that adapter."""
 
 import os
+import re
 import sys
 from collections import Counter
 from decimal import Decimal
@@ -102,3 +103,27 @@ def test_every_macro_builds_twice(user):
     harmful = merged_by("id", not_matched_by_source_action="delete")
     user.models(customers=harmful + call("latest_state", "ref('changes')", key="id", order_by="lsn"))
     assert "The config not_matched_by_source_action" in user.refusal("run", "--select", "customers")
+
+
+def test_a_refresh_keeps_the_rows_of_a_table_that_is_emptied_or_dropped_first(user):
+    def land(*numbers):
+        return user.replace("scans", "n int", [(n,) for n in numbers])
+
+    if ADAPTER == "databricks":
+        project = user.root / "dbt_project.yml"
+        project.write_text(project.read_text().replace("flags:", "flags:\n  use_materialization_v2: true"))
+    ordered = call("resequence", land(1, 2), number="n", arrived_at="timestamp_seconds(n)", store="delta")
+    user.models(ordered=ordered, hooked="{{ config(pre_hook='select 1') }}" + ordered)
+    user.dbt("run")
+    land(3)
+    errors = user.errors("run", "--full-refresh")
+    assert ["would lose stored rows" in error for error in errors.values()] == [True, True]
+    for statement in re.findall("repeat the command: (.*)", user.errors("run").get("hooked", "")):
+        user.rows(statement)
+    user.dbt("run", "--full-refresh", "--vars", "resequencer__expired_rows: keep")
+    for name in errors:
+        assert user.rows(f"select n, release_position from {{s}}.{name} order by 1") == [
+            (1, 1),
+            (2, 2),
+            (3, 3),
+        ]

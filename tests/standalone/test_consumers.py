@@ -4,6 +4,7 @@ import json
 import re
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
 from tests.support.manual import blocks, read
 from tests.support.user_project import FILE_FORMAT, call, in_file_format, merged_by
 
@@ -93,15 +94,23 @@ def test_incremental_consumers_read_each_row_once(user):
         assert user.rows("select version from {s}.batch order by 1") == [(2,), (4,)]
         (user.root / "models/batch.sql").unlink()
 
-    # A repair must reach the consumers of consumers.
+    # The counts combine rows, so their sequence is judged again as a whole. The other readers stop, or stop the operation.
+    user.models(plain=f"{CONFIG} select count(*) as n from {{{{ ref('counts') }}}}")
+    user.rows(f"create table {{s}}.plain (n bigint) using {FILE_FORMAT}")
     repair = ["run-operation", "resequencer.judge_again", "--args"]
-    tables = [
-        f"{user.schema}.{name}" for name in ("consumer", "seen", "newest", "counts", "of_newest", "of_seen")
-    ]
-    arguments = {"model": "ordered_versions", "sequence": 8}
-    assert tables[-1] in user.refusal(*repair, json.dumps(arguments | {"also": tables[:-1]}))
-    user.dbt(*repair, json.dumps(arguments | {"also": tables}))
-    user.dbt("run", "--select", "ordered_versions", "seen+")
+    also = [f"{user.schema}.{name}" for name in ("consumer", "counts")]
+    arguments = {"model": "ordered_versions", "sequence": 8, "also": also}
+    assert f"would not notice the repair: {user.schema}.plain." in user.refusal(
+        *repair, json.dumps(arguments)
+    )
+    user.dbt(*repair, json.dumps(arguments | {"will_refresh": True}))
+    assert sorted(user.log[-1].split("--select ")[1].split()) == ["newest", "of_newest", "of_seen", "plain"]
+    errors = user.errors("run", "--select", "ordered_versions+", "--exclude", "plain")
+    assert sorted(errors) == ["newest", "of_seen"]
+    assert "before judge_again took rows back" in errors["newest"]
+    assert user.rows("select new_versions from {s}.counts where order_id = 8") == [(4,)]
+    user.dbt("run", "--select", "newest", "of_seen", "--full-refresh")
+    assert "--full-refresh" in user.refusal("run", "--select", "of_newest")
     assert user.rows("select seen from {s}.of_seen where order_id = 8 order by 1") == [("1",), ("12",), ("123",), ("1234",)]  # fmt: skip
 
     user.models(seen=seen("row.version || previous.seen"))
@@ -112,10 +121,13 @@ def test_incremental_consumers_read_each_row_once(user):
     user.dbt("run", "--select", "seen")
 
     user.rows("delete from {s}.ordered_versions where order_id = 8 and version = 2")
-    assert "lacks some of the sequence {8}" in user.refusal("run", "--select", "seen", "--full-refresh")
+    errors = user.errors("run", "--select", "seen", "consumer", "--full-refresh")
+    assert "lacks some of the sequence {8}" in errors["seen"]
+    assert "needs released rows that have been deleted" in errors["consumer"]
     assert user.rows("select seen from {s}.seen where version = 4") == [("4321",)]
 
 
+@pytest.mark.long(part="standalone")
 def test_delete_old_rows_keeps_the_rows_that_an_incremental_consumer_has_not_read(user):
     def versions_after_deleting():
         arguments = "{model: ordered_versions, older_than: 90d}"

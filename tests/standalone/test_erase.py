@@ -69,11 +69,11 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
     land((7, 1, "erased"), (8, 1, "kept"))
     land((7, 2, "erased too"))
 
-    assert "still has these rows" in user.refusal(*erase("final-verdicts", ("order_events", "customers")))
+    assert "still has these rows" in user.refusal(*erase("retention", ("order_events", "customers")))
     assert len(user.rows("select * from {s}.customers")) == 3
     assert emails_in_files(user) == {"erased", "erased too", "kept"}
     assert ids_in_summary_files(user) == ({7, 8} if FILE_FORMAT == "delta" else set())
-    user.dbt(*erase("final-verdicts"))
+    user.dbt(*erase("retention"))
     assert 7 not in ids_in_summary_files(user)
     assert user.log == [
         "Erasing the rows with id = 7.",

@@ -16,13 +16,20 @@ ARGUMENTS = {
     "as_of": "newest",
     "lookback": "all",
 }
+TESTS = """
+models:
+  - name: ordered_entries
+    data_tests:
+      - resequencer.one_verdict_per_arrival:
+          arguments: {arrivals: "source('raw', 'entries')", arrival_columns: [wallet, entry, _fivetran_synced]}
+"""
 NINE, TEN, ELEVEN = (datetime(2026, 3, 2, hour, tzinfo=UTC) for hour in (9, 10, 11))
 
 
-def test_the_first_copy_wins_and_the_manual_s_test_fails_only_for_skipped_rows(user):
+def test_the_first_copy_wins_and_the_data_test_fails_only_for_skipped_or_doubled_rows(user):
     sources = {"sources": [{"name": "raw", "schema": user.schema, "tables": [{"name": "entries"}]}]}
     (user.root / "models/sources.yml").write_text(yaml.safe_dump(sources))
-    (user.root / "models/tests.yml").write_text(blocks(PAGE, "yaml")[0])
+    (user.root / "models/tests.yml").write_text(TESTS)
     user.models(
         ordered_entries=final_config() + call("resequence", "source('raw', 'entries')", **ARGUMENTS),
         corrected=blocks(PAGE, "sql")[0],
@@ -50,7 +57,8 @@ def test_the_first_copy_wins_and_the_manual_s_test_fails_only_for_skipped_rows(u
         (70,),
     ]
 
-    # Neither the new row c-1 nor the further update of b-1 has a verdict.
+    # Neither the new row c-1 nor the further update of b-1 has a verdict, and a-1 gets two.
     user.replace("entries", COLUMNS, [*updated, ("b", 1, 7, ELEVEN), ("c", 1, 5, NINE)])
+    user.rows("insert into {s}.ordered_entries select * from {s}.ordered_entries where amount = 10")
     (message,) = user.errors("test").values()
-    assert "Got 2 results" in message
+    assert "Got 3 results" in message

@@ -1,6 +1,9 @@
 """No command loses stored rows unless the user has accepted that."""
 
+import re
+
 import pytest
+from pyspark.errors import AnalysisException
 from tests.support.change_events import debezium, event
 from tests.support.user_project import FILE_FORMAT, call, merged_by
 
@@ -50,21 +53,57 @@ def test_a_refresh_of_incremental_final_verdicts_stops_keeps_or_drops(user):
     assert stored(user, before) == before
 
     models(sequence=["id", "boot"])
-    if FILE_FORMAT == "delta":
-        user.dbt(*refresh("keep"))
-        user.dbt("run")
-        for name in before:
-            assert user.rows(f"select id, boot, n, release_position from {{s}}.{name} order by 1, 2, 3") == [
-                (1, 1, 1, 1), (1, 1, 2, 2), (1, 2, 1, 1), (1, 2, 2, 2), (2, 1, 1, 1), (2, 1, 2, 2),
-            ]  # fmt: skip
-    else:
-        assert "lacks 3 of them" in user.errors(*refresh("keep"))["ordered"]
+    user.dbt(*refresh("keep"))
+    user.dbt("run")
+    for name in before:
+        assert user.rows(f"select id, boot, n, release_position from {{s}}.{name} order by 1, 2, 3") == [
+            (1, 1, 1, 1), (1, 1, 2, 2), (1, 2, 1, 1), (1, 2, 2, 2), (2, 1, 1, 1), (2, 1, 2, 2),
+        ]  # fmt: skip
     user.dbt(*refresh("drop"), "--select", "ordered")
     assert len(user.rows("select * from {s}.ordered")) == 3
 
 
+def test_an_incremental_model_survives_whatever_precedes_its_rebuild(user):
+    def tables():
+        return {row.tableName for row in user.rows("show tables in {s}") if not row.isTemporary}
+
+    def fail_after_drop(sql):
+        if "_verdicts as (" in sql:
+            user.rows("drop table if exists {s}.ordered")
+            raise RuntimeError("killed")
+
+    def refresh_first(sql):
+        if "merge into" in sql:
+            user.rows(f"create table {{s}}.other using {FILE_FORMAT} as select * from {{s}}.ordered")
+            user.rows("""update {s}.other set _last_run = replace(_last_run, '"id":1', '"id":2')""")
+            user.rows("insert overwrite {s}.ordered select * from {s}.other")
+
+    def fail_to_list(sql):
+        if "show table extended" in sql or sql.rstrip().endswith("like '*'"):
+            raise AnalysisException("[TABLE_OR_VIEW_NOT_FOUND] The table cannot be found.")
+
+    # Stock dbt-spark then reads a copy, as the other adapters do.
+    user.edit_macros("guards/copy.sql", {r"in \['spark', 'sparksession'\]": "in []"})
+    user.models(ordered=call("resequence", user.append("events", COLUMNS, EXPIRING), **ORDER))
+    user.dbt("run")
+    user.replace("events", COLUMNS, KEPT)
+    with user.statements(refresh_first):
+        assert "Another run has written" in user.refusal("run")
+    with user.statements(fail_to_list):
+        assert "dbt has not found it" in user.refusal(*refresh("keep"))
+
+    with user.statements(fail_after_drop):
+        assert "killed" in user.refusal(*refresh("keep"))
+    user.rows(re.search("repeat the command: (.*)", user.refusal("run"))[1])
+    user.dbt(*refresh("keep"))
+    assert tables() == {"events", "ordered", "other"}
+    assert len(user.rows("select * from {s}.ordered")) == 5
+
+    (user.root / "models/versions.yml").write_text("models: [{name: ordered, versions: [{v: 1}]}]")
+    assert "ordered_v1 would begin without the rows of" in user.refusal("run")
+
+
 @pytest.mark.long(part="standalone")
-@pytest.mark.skipif(FILE_FORMAT != "delta", reason="Only Delta can keep expired rows")
 def test_an_incremental_refresh_keeps_each_expired_row_once_although_columns_are_new(user):
     def model(**more):
         arguments = {
@@ -73,7 +112,9 @@ def test_an_incremental_refresh_keeps_each_expired_row_once_although_columns_are
             "arrived_at": "timestamp_seconds(n)",
             "bake_time": "1s",
         }
-        user.models(ordered=call("resequence", f"'{user.schema}.events'", **arguments | more, store="delta"))
+        user.models(
+            ordered=call("resequence", f"'{user.schema}.events'", **arguments | more, store=FILE_FORMAT)
+        )
 
     user.replace("events", "id int, n int, body string", [(1, 1, "a"), (1, 2, "b"), (1, 2, "c"), (1, 2, "d")])
     model()

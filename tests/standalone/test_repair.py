@@ -5,7 +5,7 @@ import shlex
 
 import pytest
 from tests.support.manual import blocks, read
-from tests.support.user_project import FILE_FORMAT, in_file_format
+from tests.support.user_project import FILE_FORMAT, call, in_file_format
 
 PAGE = read("docs/model/repair.md")
 MODEL, STATUS, GAPS = map(in_file_format, blocks(read("docs/model/final-verdicts.md"), "sql")[:3])
@@ -36,43 +36,78 @@ def consumed(user):
     return {order: [version for other, version in rows if other == order] for order, _ in rows}
 
 
-def test_incremental_repairs_of_a_backfill_a_lost_number_and_a_wrong_one(user):
-    user.models(ordered_versions=MODEL, consumer=CONSUMER)
-    land(user, (7, 1, 0), (7, 4, 1), (8, 1, 0), (9, 1, 0), (9, 2, 1), (9, 30000, 2), (8, 3, 20))
+def test_incremental_repairs_of_a_late_file_a_lost_number_and_a_wrong_one(user):
+    # Order 6 announces two last numbers, and its version 30000 gives the wrong one.
+    model = MODEL.replace("store=", "total='if(order_id = 6, if(version = 30000, 1, 3), null)', store=")
+    user.models(ordered_versions=model, consumer=CONSUMER)
+    land(
+        user, (6, 30000, 0), (7, 1, 0), (7, 4, 1), (8, 1, 0), (9, 1, 0), (9, 2, 1), (9, 30000, 2), (8, 3, 20)
+    )
     user.dbt("run")
-    land(user, (7, 2, 21), (7, 3, 21), (9, 3, 21), (9, 4, 21))
+    land(user, (6, 1, 21), (6, 2, 21), (7, 2, 21), (7, 3, 21), (9, 3, 21), (9, 4, 21))
     user.dbt("run")
     assert consumed(user) == {7: [1, 4], 8: [1], 9: [1, 2, 30000]}
+    assert user.rows("select count(*) from {s}.ordered_versions where reason = 'last_conflict'") == [(2,)]
     status, gaps = user.compiled(STATUS, GAPS)
-    whole = f"select late_count, is_all_released from ({status}) order by order_id"
+    whole = f"select late_count, is_all_released from ({status}) where order_id > 6 order by order_id"
     assert user.rows(whole) == [(2, False), (0, False), (2, False)]
 
-    backfill, run = commands(user, "A backfill")
-    without_consumers = [*backfill[:-1], "{model: ordered_versions, sequence: 7}"]
-    assert f"also: [{user.schema}.consumer]" in user.refusal(*without_consumers)
-    user.dbt(*backfill)
-    user.dbt(*commands(user, "A wrong or far too high number")[0])
+    late_file, run = commands(user, "A late file")
+    wrong_number = commands(user, "A wrong or far too high number")[0]
+    user.dbt(*wrong_number)
+    user.dbt(*wrong_number[:-1], wrong_number[-1].replace("sequence: 9", "sequence: 6"))
+    user.dbt(*late_file)
+    assert user.log[-1].startswith("ordered_versions: 3 rows are pending in 1 sequence, and 0 rejected.")
     (user.root / "seeds").mkdir()
     (user.root / "seeds/bake_times.csv").write_text(blocks(section("A lost number"), "csv")[0])
-    user.models(ordered_versions=MODEL.replace("store=", "bake_time_overrides=ref('bake_times'), store="))
+    user.models(ordered_versions=model.replace("store=", "bake_time_overrides=ref('bake_times'), store="))
     seed, run_again = commands(user, "A lost number")
     assert run == run_again
     user.dbt(*seed)
     user.dbt(*run)
-    assert consumed(user) == {7: [1, 2, 3, 4], 8: [1, 3], 9: [1, 2, 3, 4]}
+    assert consumed(user) == {6: [1, 2], 7: [1, 2, 3, 4], 8: [1, 3], 9: [1, 2, 3, 4]}
+    kept = user.rows("select order_id, version from {s}.consumer where settled_run = 1 order by 1, 2")
+    assert kept == [(7, 1), (8, 1), (9, 1), (9, 2)]
     assert user.rows(whole) == [(0, True), (0, False), (0, True)]
-    assert user.rows(gaps) == [(8, 2, 2, "skipped")]
-    assert user.rows("select version from {s}.ordered_versions where reason = 'rejected'") == [(30000,)]
+    assert user.rows(f"select * from ({gaps}) order by 1") == [(6, 3, 3, "open"), (8, 2, 2, "skipped")]
+    assert user.rows("select version from {s}.ordered_versions where reason = 'rejected'") == [(30000,)] * 2
 
-    # The rebuilt model has the consumer's run number, but other rows in that run.
-    user.rows("delete from {s}.consumer where settled_run > 1")
     refresh = ("run", "--select", "ordered_versions", "--full-refresh")
     user.rows(re.search("then run: (.*)", user.refusal(*refresh))[1])
     user.dbt(*refresh, "--vars", "resequencer__expired_rows: drop")
     assert "It was rebuilt or restored" in user.refusal("run", "--select", "consumer")
 
 
-@pytest.mark.skipif(FILE_FORMAT != "delta", reason="The refresh keeps expired rows only on Delta.")
+@pytest.mark.long(part="standalone")
+@pytest.mark.parametrize("sequence", [None, ["shop", "nvl(till, 0)"]])
+def test_an_incremental_repair_of_sort_keys_begins_at_the_late_key(user, sequence):
+    def release(*rows):
+        user.append(
+            "sales", "shop string, till int, second int, id string", [("a", None, *row) for row in rows]
+        )
+        user.append(
+            "sales", "shop string, till int, second int, id string", [("a", None, 100, f"z{len(rows)}")]
+        )
+        user.dbt("run")
+
+    arguments = {"sequence": sequence, "prefix": "seq_", "store": FILE_FORMAT}
+    order = {"sort_key": ["timestamp_seconds(second)", "id"], "arrived_at": "timestamp_seconds(second)", "bake_time": "5s"}  # fmt: skip
+    user.models(
+        ordered=call("resequence", repr(f"{user.schema}.sales"), **order, **arguments),
+        passed_on=f"{{{{ config(materialized='table', file_format='{FILE_FORMAT}') }}}} select * from {{{{ ref('ordered') }}}}",
+        seen=call("accumulate", "ref('passed_on')", initial={"seen": "''"}, step={"seen": "previous.seen || row.id"}, **arguments),
+    )  # fmt: skip
+    release((1, "a"), (2, "b"), (2, "d"), (3, "e"))
+    release((2, "c"))
+    user.dbt("run-operation", "resequencer.judge_again", "--args", "{model: ordered, late: true}")
+    assert "may still have the reopened rows" in user.refusal("run", "--select", "seen", "--full-refresh")
+    user.dbt("run")
+    assert user.rows("select seen, seq_settled_run from {s}.seen order by 1") == [
+        ("a", 1), ("ab", 1), ("abc", 3), ("abcd", 3), ("abcde", 3),
+    ]  # fmt: skip
+
+
+@pytest.mark.skipif(FILE_FORMAT != "delta", reason="Only Delta has the statement restore.")
 @pytest.mark.long(part="standalone")
 def test_repairs_of_a_restart_a_renamed_column_and_a_bad_load(user):
     user.models(ordered_versions=MODEL, consumer=CONSUMER, status=STATUS, gaps=GAPS)

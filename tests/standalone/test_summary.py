@@ -139,7 +139,10 @@ class History:
         self.operation("judge_again", sequence=self.edited_sequence(), also=[])
 
     def erase(self):
-        self.operation("erase", sequence=self.edited_sequence(), also=[self.input])
+        arguments = {"model": self.name, "sequence": self.edited_sequence(), "also": [self.input]}
+        error = self.user.refusal("run-operation", "resequencer.erase", "--args", json.dumps(arguments))
+        assert "The named tables are erased" in error
+        assert f"{self.table}_status_of_verdicts" in error
 
     def delete_rows(self):
         rows = f"id = '{self.edited_sequence()}' and n % 3 = 0"

@@ -71,19 +71,21 @@ class UserProject:
             (self.root / f"models/{name}.sql").write_text(text)
 
     def limit_upkeep(self, **limits):
-        """Installs a copy of the macros with other upkeep_limits, so that a few rows get a summary."""
-        file = (
-            shutil.copytree(
-                PACKAGE, self.root / "limited", dirs_exist_ok=True, ignore=shutil.ignore_patterns("example")
-            )
-            / "macros/tables/upkeep.sql"
+        """With other upkeep_limits, a few rows get a summary."""
+        self.edit_macros(
+            "tables/upkeep.sql", {rf"'{name}': \d+": f"'{name}': {value}" for name, value in limits.items()}
         )
-        text = file.read_text()
-        for name, value in limits.items():
-            text, count = re.subn(rf"'{name}': \d+", f"'{name}': {value}", text)
-            assert count == 1, name
-        file.write_text(text)
-        self.install(self.root / "limited")
+
+    def edit_macros(self, name, changes):
+        """Installs a copy of the macros, in which each pattern is replaced once."""
+        copy = self.root / "edited"
+        shutil.copytree(PACKAGE, copy, dirs_exist_ok=True, ignore=shutil.ignore_patterns("example"))
+        text = (copy / "macros" / name).read_text()
+        for pattern, new in changes.items():
+            text, count = re.subn(pattern, new, text)
+            assert count == 1, pattern
+        (copy / "macros" / name).write_text(text)
+        self.install(copy)
 
     @contextmanager
     def statements(self, before_each=lambda _: None):

@@ -148,7 +148,7 @@
     {{ resequencer.sql_text(relation ~ ' gives a release position twice in the sequence ') }} || string(_sequences._state_key)
     || {{ resequencer.sql_text(
         '. Fix: give the argument sequence as in the call of resequence.'
-        ~ ' If you have erased that sequence or judged it again, delete it from ' ~ model.name ~ ', too.'
+        ~ ' If you have erased or deleted that sequence, and it has begun again, delete it from ' ~ model.name ~ ', too.'
     ) }}
 {%- endmacro %}
 

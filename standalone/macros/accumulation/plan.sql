@@ -98,7 +98,6 @@
     {%- set needed = [names.release_position, names.settled_run, names.run_id, names.state_run, names.state_definition] -%}
     {%- do resequencer.check_kept_rows() -%}
     {%- do resequencer.check_kept_columns(call.sequence + call.step | list + needed, {}, releases.columns | list) -%}
-    {%- do resequencer.check_first_build() -%}
 {%- endmacro %}
 
 {% macro _check_continued_states(call, releases, stored_types, run) -%}
@@ -128,7 +127,7 @@
     {#- The query stops at missing rows, too. But dbt may have dropped the stored table by then. -#}
     {%- set names, position = releases.names, releases.names.release_position -%}
     {%- do resequencer.checked_definition(releases.relation, call.sequence, names) if releases.is_model -%}
-    {%- if resequencer.is_incremental_model() and load_relation(this) and not resequencer.can_read_replaced_table() -%}
+    {%- if resequencer.is_incremental_model() and load_relation(this) and not resequencer.is_replaced_in_one_commit() -%}
         {%- set query -%}
             select raise_error({{ resequencer.missing_rows_error(releases.relation, '_state_key') }})
             from (

@@ -12,7 +12,13 @@
     {%- set stored = resequencer.newest_verdict_run(table, names) -%}
     {%- set rule = dict(resequencer.ordering_rule(table, **given), text_parts=stored.text_parts) -%}
     {%- set rule = resequencer.with_input_types(rule, table, types) -%}
-    {%- do resequencer._check_no_row_deleted(table, rule, names, row_key) -%}
+    {#- A deleted row would look like a gap. -#}
+    {%- if resequencer.lacks_released_rows(table, rule.sequence, names) -%}
+        {%- do exceptions.raise_compiler_error(
+            'The table ' ~ table ~ ' lacks released rows of a sequence, so the others cannot be judged again.'
+            ~ ' Fix: give as `old` a view that has only whole sequences.'
+        ) -%}
+    {%- endif -%}
 
     {#-
         The key has the run in which a row landed, and the row's place among the copies of its number.
@@ -57,10 +63,12 @@
 {%- endmacro %}
 
 {% macro _replay(table, rule, names, row_key) -%}
+    {%- set label = {} -%}
+    {%- for sql in rule.sequence + rule.key_parts -%}{%- do label.update({sql | replace('`', ''): sql}) -%}{%- endfor -%}
     {%- set stored_row -%}
         struct(
             {{ row_key }} as row_key,
-            struct({{ (rule.sequence + rule.key_parts) | join(', ') }}) as label,
+            {{ resequencer.struct_of(label) }} as label,
             {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as stored_outcome
         )
     {%- endset -%}
@@ -73,22 +81,4 @@
         row_key, to_json(label) as message, stored_outcome,
         {{ resequencer.verdict_outcome('verdict', 'reason', 'settled_at', 'release_position') }} as outcome
     from _verdicts
-{%- endmacro %}
-
-{% macro _check_no_row_deleted(table, rule, names, row_key) -%}
-    {#- A deleted row would look like a gap. If `sequence` was edited, the hash in the row's key still shows the stored sequence. -#}
-    {%- set query -%}
-        select 1
-        from {{ table }}
-        group by {sequence}
-        having max({{ names.release_position }}) > count({{ names.release_position }})
-        limit 1
-    {%- endset -%}
-    {%- if run_query(query.replace('{sequence}', rule.sequence_key)).rows
-        and run_query(query.replace('{sequence}', 'split(' ~ row_key ~ ", '-')[1]")).rows -%}
-        {%- do exceptions.raise_compiler_error(
-            'The table ' ~ table ~ ' lacks released rows of a sequence, so the others cannot be judged again.'
-            ~ ' Fix: give as `old` a view that has only whole sequences.'
-        ) -%}
-    {%- endif -%}
 {%- endmacro %}

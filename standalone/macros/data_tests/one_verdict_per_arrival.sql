@@ -1,5 +1,6 @@
 {#-
     Tests a table of verdicts. Every arrival has exactly one verdict, and every verdict has one arrival.
+    The arrivals of final verdicts may have expired.
 
     arrivals         relation of arrivals
     arrival_columns  columns that identify an arrival in both relations
@@ -8,6 +9,8 @@
     may_change       one of arrival_columns that an edit of the arrivals can change, such as a hash of their contents
 -#}
 {% test one_verdict_per_arrival(model, arrivals, arrival_columns, arrivals_where='true', verdicts_where='true', may_change=none) %}
+
+{%- set load = resequencer._load_of_tested_model() %}
 
 with arrivals as (
 
@@ -24,9 +27,20 @@ verdicts as (
 
     select
         {{ arrival_columns | join(', ') }},
+        {%- if load %}
+        sum(_count) as verdict_count,
+        max_by(_count, _load) as newest_count
+    from (
+        select {{ arrival_columns | join(', ') }}, {{ resequencer.load_number(load) }} as _load, count(*) as _count
+        from {{ model }}
+        where {{ verdicts_where }}
+        group by {{ arrival_columns | join(', ') }}, {{ arrival_columns | length + 1 }}
+    )
+        {%- else %}
         count(*) as verdict_count
     from {{ model }}
     where {{ verdicts_where }}
+        {%- endif %}
     group by {{ arrival_columns | join(', ') }}
 
 ),
@@ -38,6 +52,9 @@ compared as (
         coalesce(arrivals.{{ column }}, verdicts.{{ column }}) as {{ column }},
         {% endfor -%}
         arrivals.arrival_count,
+        {%- if load %}
+        verdicts.newest_count,
+        {%- endif %}
         verdicts.verdict_count
     from arrivals
     full outer join verdicts
@@ -66,8 +83,17 @@ where
     -- A verdict of an edited arrival is doubled.
     or surplus > 0 and verdict_count > coalesce(arrival_count, 1)
     or is_read_twice
+{%- elif load -%}
+-- Old loads expire first. A second verdict has the load of the first one.
+select * from compared where arrival_count > coalesce(verdict_count, 0) or arrival_count < newest_count
 {%- else -%}
 select * from compared where coalesce(arrival_count, 0) <> coalesce(verdict_count, 0)
 {%- endif %}
 
 {% endtest %}
+
+{% macro _load_of_tested_model() -%}
+    {#- SQL for the load, if the test belongs to a model of final verdicts. -#}
+    {%- set node = graph.nodes.get(model.get('attached_node')) if execute else none -%}
+    {%- do return(node and node.config.materialized == 'incremental' and node.config.meta.get('resequencer_input', {}).get('loaded_at')) -%}
+{%- endmacro %}

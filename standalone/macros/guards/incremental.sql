@@ -20,19 +20,6 @@
     {%- do return(modules.re.search(' --(sample|empty)\\b', command or '') is not none or env_var('DBT_SAMPLE', '') != '') -%}
 {%- endmacro %}
 
-{% macro check_first_build() -%}
-    {#- dbt-spark takes a schema for empty if another job drops a table while dbt lists it. dbt would then replace the stored model. -#}
-    {%- if resequencer.is_building() and resequencer.is_incremental_model() and not should_full_refresh() and not load_relation(this) -%}
-        {%- set query = 'show tables in ' ~ this.include(identifier=false).render() ~ ' like ' ~ resequencer.sql_text(this.identifier) -%}
-        {%- for row in run_query(query).rows if row[1] | lower == this.identifier | lower and row[0] -%}
-            {%- do exceptions.raise_compiler_error(
-                'The table ' ~ this ~ ' exists, but dbt has not found it and would replace it.'
-                ~ ' Another job may have dropped a table while dbt listed the schema. Fix: run dbt again.'
-            ) -%}
-        {%- endfor -%}
-    {%- endif -%}
-{%- endmacro %}
-
 {% macro configured_key() -%}
     {%- do return(resequencer._configured_list('unique_key')) -%}
 {%- endmacro %}

@@ -20,11 +20,15 @@
     {%- do return(resequencer.types_of_columns(this) if replaced and replaced.is_table else {}) -%}
 {%- endmacro %}
 
-{% macro can_read_replaced_table() -%}
-    {#- Whether the model's query can read the table that it replaces. Otherwise dbt first drops or empties that table. -#}
-    {%- set is_one_commit = target.type in ['spark', 'sparksession']
-        or (target.type == 'databricks' and not adapter.behavior.use_materialization_v2.no_warn) -%}
-    {%- do return(resequencer.is_incremental_delta_model() and is_one_commit and load_relation(this).is_delta) -%}
+{% macro table_to_compare(can_ask) -%}
+    {#- The table of stored rows for the `count_query` of check_refresh. -#}
+    {%- do return(resequencer.replaced_rows() if resequencer._needs_guard(can_ask) else this) -%}
+{%- endmacro %}
+
+{% macro _needs_guard(can_ask) -%}
+    {#- dbt always drops an Iceberg table first, so a stop within the query would leave only the copy. -#}
+    {%- do return((not can_ask or resequencer.has_pre_hook()) and not resequencer.is_partial_run()
+        and resequencer.is_incremental_delta_model() and load_relation(this).is_delta) -%}
 {%- endmacro %}
 
 {% macro check_refresh(count_query, can_ask, can_keep=false, takes_guard=true) -%}
@@ -32,18 +36,17 @@
         Stops the replacement of a table if the input lacks stored rows. `count_query` gives their number, and `can_ask` says whether
         it can run on its own. If only the model's query can make the check, this returns the guard for union_with_guard.
     -#}
-    {%- set can_ask = can_ask and not (takes_guard and resequencer.has_pre_hook()) -%}
     {%- set loses = 'Rebuilding ' ~ model.name ~ ' would lose stored rows' -%}
     {%- set drop = " To accept the loss, add --vars '{resequencer__expired_rows: drop}'." -%}
+    {%- set keep = " To judge the stored rows again, together with the input, add --vars '{resequencer__expired_rows: keep}'."
+        if can_keep else '' -%}
     {%- set ways = ' Fix: ' ~ ('run it without --full-refresh' if resequencer.is_incremental_model() else 'keep the model incremental')
-        ~ ', or restore the input.'
-        ~ (" To judge the stored rows again, together with the input, add --vars '{resequencer__expired_rows: keep}'." if can_keep else '')
-        ~ drop -%}
+        ~ ', or restore the input.' ~ keep ~ drop -%}
 
     {%- if resequencer.is_partial_run() -%}
         {%- set count, error = 'select count(*) from ' ~ this, loses ~ ', because --empty or --sample hides the input. It has ' -%}
         {%- set ways = ' Fix: leave out that flag, or --full-refresh.' ~ drop -%}
-    {%- elif takes_guard and resequencer.can_read_replaced_table() and not can_ask -%}
+    {%- elif takes_guard and resequencer._needs_guard(can_ask) -%}
         {%- set guard -%}
             select 1
             from ({{ count_query }}) as lacking (row_count)
@@ -53,12 +56,12 @@
             ), false)
         {%- endset -%}
         {%- do return(guard) -%}
-    {%- elif can_ask -%}
+    {%- elif can_ask and not (takes_guard and resequencer.has_pre_hook()) -%}
         {%- set count, error = count_query, loses ~ ', because its input lacks ' -%}
     {%- else -%}
         {%- set count = 'select count(*) from ' ~ this -%}
         {%- set error = loses ~ ' if its input lacks any, and no query can check a CTE or the rows of a pre-hook first. It has ' -%}
-        {%- set ways = ' Fix: give a table or a view as the input, and no pre-hook.' ~ drop -%}
+        {%- set ways = ' Fix: give a table or a view as the input, and no pre-hook.' ~ keep ~ drop -%}
     {%- endif -%}
     {%- for found in run_query(count).rows[0] if found -%}
         {%- do exceptions.raise_compiler_error(error ~ '{:,} of them.'.format(found | int) ~ ways) -%}

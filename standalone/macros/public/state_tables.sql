@@ -20,7 +20,7 @@
 {%- endmacro %}
 
 {% macro _state_table(relation, ruleset, store, arguments) -%}
-    {%- do resequencer.check_first_build() -%}
+    {%- do resequencer.check_own_table() -%}
     {%- set version = ['version_number'] if arguments.is_history else [] -%}
     {%- if ruleset is not none or (relation is string and not arguments.key and not arguments.order_by) -%}
         {%- do resequencer.configure_store(store, ['sequence_id'] + version) -%}
@@ -28,6 +28,7 @@
     {%- else -%}
         {%- set feed = resequencer.feed_of(relation, arguments) -%}
         {%- do resequencer.configure_store(store, feed.arguments.key + version) -%}
+        {%- do config(post_hook=['{{ resequencer.drop_copy_of_model() }}']) if resequencer.is_parsing_model() -%}
         {%- do resequencer.refuse_whole_rebuilds('key') if (store or arguments.loaded_at) and not resequencer.is_incremental_model() -%}
         {{- resequencer._state_of_feed(feed) -}}
     {%- endif -%}

@@ -17,17 +17,15 @@
         {%- set identities = [keys.sort_key] + ([keys.payload_hash] if is_edited else []) -%}
     {%- endif -%}
 
-    {%- set counts = [] -%}
+    {%- set can_ask = resequencer.can_be_queried(feed.relation, [spec | string, feed.hashed | string]) -%}
+    {%- set counts, stored = [], resequencer.table_to_compare(can_ask) -%}
     {%- for identity in identities -%}
-        {%- do counts.append(resequencer._count_of_lacking_versions(spec, feed, previous_run, types, identity)) -%}
+        {%- do counts.append(resequencer._count_of_lacking_versions(spec, feed, previous_run, stored, types, identity)) -%}
     {%- endfor -%}
-    {%- do return(resequencer.check_refresh(
-        'select min(row_count) from (' ~ counts | join(' union all ') ~ ')',
-        resequencer.can_be_queried(feed.relation, [spec | string, feed.hashed | string])
-    )) -%}
+    {%- do return(resequencer.check_refresh('select min(row_count) from (' ~ counts | join(' union all ') ~ ')', can_ask)) -%}
 {%- endmacro %}
 
-{% macro _count_of_lacking_versions(spec, feed, previous_run, types, identity) -%}
+{% macro _count_of_lacking_versions(spec, feed, previous_run, stored, types, identity) -%}
     {#- `identity` is a key of `_remembered`. Both sides are read from JSON as text, so that their types may differ. -#}
     {%- set key, stored_key = [], [] -%}
     {%- for name in spec.key if resequencer.stored_column(name, types) != 'null' -%}
@@ -47,7 +45,7 @@
                 where not is_truncate
                 union all
                 select 1, array({{ stored_key | join(', ') }}), coalesce({{ resequencer.stored_column('_remembered', types) }}, '[{}]')
-                from {{ this }}
+                from {{ stored }}
             )
             -- A key that a truncate has ended remembers its last version twice.
             lateral view explode(array_distinct(from_json(versions, 'array<struct<{{ read }}:string>>'))) remembered as one

@@ -8,10 +8,10 @@
             ~ ' Fix: name the table behind a view, or rewrite the files yourself.'
         ) -%}
     {%- endif -%}
-    {%- for row in run_query('show tblproperties ' ~ table).rows
-        if (row[0] ~ '=' ~ row[1]) | lower in ['delta.appendonly=true', 'gc.enabled=false'] -%}
+    {%- for name, value in resequencer.properties_of_table(table).items()
+        if (name ~ '=' ~ value) | lower in ['delta.appendonly=true', 'gc.enabled=false'] -%}
         {%- do exceptions.raise_compiler_error(
-            table ~ ' has the property ' ~ row[0] ~ ' = ' ~ row[1] ~ ', which keeps its files. Nothing is erased. Fix: change it.'
+            table ~ ' has the property ' ~ name ~ ' = ' ~ value ~ ', which keeps its files. Nothing is erased. Fix: change it.'
         ) -%}
     {%- endfor -%}
     {%- do resequencer._vacuum(table ~ ' dry run') if format == 'delta' else resequencer._call_iceberg('ancestors_of', table) -%}
@@ -40,8 +40,8 @@
         so the retention is a pause and not 0. The dry run is that pause.
         A second property notes the user's retention, so that a repeated command restores it after an interruption.
     -#}
-    {%- set retention, note, properties = 'delta.deletedFileRetentionDuration', 'resequencer.retentionBeforeErase', {} -%}
-    {%- for row in run_query('show tblproperties ' ~ table).rows -%}{%- do properties.update({row[0]: row[1]}) -%}{%- endfor -%}
+    {%- set retention, note = 'delta.deletedFileRetentionDuration', 'resequencer.retentionBeforeErase' -%}
+    {%- set properties = resequencer.properties_of_table(table) -%}
     {%- set before = properties.get(note) or properties.get(retention) or 'default' -%}
     {%- set alter = 'alter table ' ~ table -%}
 

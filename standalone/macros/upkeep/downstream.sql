@@ -1,27 +1,36 @@
 {% macro tables_downstream(node) -%}
     {#-
         The models and snapshots that store rows from this node, at any depth. Each has:
-          table           its name
+          node, table     its node and its name
           types           its types_of_columns, or {} if it is not built
           is_incremental  whether it is an incremental model
-          is_nearest      whether a path reaches it without another incremental model
           is_consumer     whether it calls new_releases or accumulate itself
+          follows         the names of its tables_with_runs
     -#}
-    {%- set reached, tables = {}, [] -%}
-    {%- do resequencer._reach_children(node.unique_id, reached, true) -%}
-    {%- for id, is_nearest in reached.items() if graph.nodes[id].config.materialized not in ['view', 'ephemeral'] -%}
+    {%- set reached, known, tables = [], {}, [] -%}
+    {%- do resequencer._reach_children(node.unique_id, reached) -%}
+    {%- for id in reached if graph.nodes[id].config.materialized not in ['view', 'ephemeral'] -%}
         {%- set child = graph.nodes[id] -%}
-        {%- set is_built = adapter.get_relation(database=child.database, schema=child.schema, identifier=child.alias) -%}
         {%- set macros = child.depends_on.get('macros', []) -%}
         {%- do tables.append({
+            'node': child,
             'table': child.relation_name,
-            'types': resequencer.types_of_columns(child.relation_name) if is_built else {},
+            'types': resequencer.types_of_columns(child.relation_name) if resequencer.is_built(child) else {},
             'is_incremental': child.config.materialized == 'incremental',
-            'is_nearest': is_nearest,
-            'is_consumer': 'macro.resequencer.new_releases' in macros or 'macro.resequencer.accumulate' in macros,
+            'is_consumer': 'macro.resequencer.new_releases' in macros or 'resequencer_accumulation' in child.config.meta,
+            'follows': resequencer.tables_with_runs(child, known) | map(attribute='relation_name') | list,
         }) -%}
     {%- endfor -%}
     {%- do return(tables) -%}
+{%- endmacro %}
+
+{% macro can_continue(child, parent, names, prefix) -%}
+    {#- Whether one of the tables_downstream could read on from the table `parent`. One without run ids has nothing to check. -#}
+    {%- if not resequencer.stored_type(names.run_id, child.types) -%}{%- do return(true) -%}{%- endif -%}
+    {%- set run = resequencer.size_of_model(child.table, names.settled_run).run -%}
+    {%- set types = resequencer.types_of_columns(parent) -%}
+    {%- set releases = resequencer.releases_in_table(parent, prefix, types, resequencer.notes_of_table(parent)) -%}
+    {%- do return(not run or (releases.id is not none and not resequencer.broken_cursor(child.table, names, run, releases))) -%}
 {%- endmacro %}
 
 {% macro is_listed_table(table, listed) -%}
@@ -33,13 +42,10 @@
     {%- do return(false) -%}
 {%- endmacro %}
 
-{% macro _reach_children(unique_id, reached, is_nearest) -%}
-    {#- Fills `reached` with each node's is_nearest. -#}
+{% macro _reach_children(unique_id, reached) -%}
     {%- for id, node in graph.nodes.items()
-        if node.resource_type in ['model', 'snapshot'] and unique_id in node.depends_on.get('nodes', []) -%}
-        {%- if id not in reached or (is_nearest and not reached[id]) -%}
-            {%- do reached.update({id: is_nearest}) -%}
-            {%- do resequencer._reach_children(id, reached, is_nearest and node.config.materialized != 'incremental') -%}
-        {%- endif -%}
+        if node.resource_type in ['model', 'snapshot'] and unique_id in node.depends_on.get('nodes', []) and id not in reached -%}
+        {%- do reached.append(id) -%}
+        {%- do resequencer._reach_children(id, reached) -%}
     {%- endfor -%}
 {%- endmacro %}

@@ -10,8 +10,9 @@
         key if sequence is none else sequence
     ) -%}
 
-    {%- set counts = {} -%}
-    {%- for table in resequencer.list_argument('also', also, 'a table or a list of tables') + [node.relation_name] -%}
+    {%- set counts, own = {}, adapter.get_relation(database=node.database, schema=node.schema, identifier=node.alias) -%}
+    {%- set copy = [resequencer.copy_of_model(own) | string] if own and load_relation(resequencer.copy_of_model(own)) else [] -%}
+    {%- for table in resequencer.list_argument('also', also, 'a table or a list of tables') + copy + [node.relation_name] -%}
         {%- do resequencer.check_purge(table) -%}
         {%- for name in resequencer.lacking_columns(rows, resequencer.types_of_columns(table)) -%}
             {%- do exceptions.raise_compiler_error(
@@ -103,18 +104,25 @@
 {%- endmacro %}
 
 {% macro _keep_newest_run(table, names, rows) -%}
-    {#- If all rows of the newest run go, another row takes over its number and its clock. Consumers would skip a number that is reused. -#}
+    {#-
+        If all rows of the newest run go, another row takes over its number and its facts. Consumers would skip a number that is reused.
+        That row keeps the id of its own run, which a consumer may look up.
+    -#}
     {%- set row_key = resequencer.stored_row_key(table, names) -%}
+    {%- set key = '"' ~ resequencer.run_fact_keys().id ~ '":' -%}
     {%- set query -%}
-        merge into {{ table }} as stored
+        merge into {{ table }}
         using (
             select
-                max_by(if({{ rows }}, null, {{ row_key }}), if({{ rows }}, null, {{ names.run }})) as heir,
-                max(struct({{ names.run }} as run, length({{ names.last_run }}), {{ names.last_run }} as facts)) as newest,
-                max({{ names.last_load }}) as last_load
+                max_by(if({{ rows }}, null, {{ row_key }}), if({{ rows }}, null, {{ names.run }})) as _heir,
+                max(struct({{ names.run }} as run, length({{ names.last_run }}), {{ names.last_run }} as facts)) as _newest,
+                max({{ names.last_load }}) as _newest_load
             from {{ table }}
-        ) as kept on stored.{{ row_key }} = heir and stored.{{ names.run }} < newest.run
-        when matched then update set {{ names.run }} = newest.run, {{ names.last_run }} = newest.facts, {{ names.last_load }} = last_load
+        ) as _kept on {{ row_key }} = _heir and {{ names.run }} < _newest.run
+        when matched then update set
+            {{ names.run }} = _newest.run,
+            {{ names.last_run }} = regexp_replace(_newest.facts, '{{ key }}-?[0-9]+', '{{ key }}' || {{ resequencer.id_of_run(names) }}),
+            {{ names.last_load }} = _newest_load
     {%- endset -%}
     {%- do run_query(query) -%}
 {%- endmacro %}

@@ -82,6 +82,8 @@
 {% macro shown_time(us) -%}
     {#- Microseconds since 1970 for a message. -#}
     {%- if us is none -%}{%- do return('an unknown time') -%}{%- endif -%}
+    {%- if us >= 253402300800000000 -%}{%- do return('a time after the year 9999') -%}{%- endif -%}
+    {%- if us < -62135596800000000 -%}{%- do return('a time before the year 1') -%}{%- endif -%}
     {%- do return((modules.datetime.datetime(1970, 1, 1) + modules.datetime.timedelta(microseconds=us)) ~ ' UTC') -%}
 {%- endmacro %}
 

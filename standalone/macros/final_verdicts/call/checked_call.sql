@@ -26,12 +26,17 @@
     {#- The `relation` of the argument bake_time_overrides, and the `columns` of the sequence that it may have. -#}
     {%- if relation is none -%}{%- do return(none) -%}{%- endif -%}
     {%- set plain = [] -%}
-    {%- for sql in rule.sequence if modules.re.fullmatch('\\w+|`[^`]+`', sql) -%}{%- do plain.append(sql) -%}{%- endfor -%}
+    {%- for sql in rule.sequence if modules.re.fullmatch('\\w+|(`[^`]*`)+', sql) -%}{%- do plain.append(sql) -%}{%- endfor -%}
     {%- do resequencer.check_argument(
-        rule.loaded_at and plain and (relation is string or relation.identifier is defined), 'bake_time_overrides', relation | string,
-        'left out, because it needs store' if not rule.loaded_at else 'left out, because sequence names no column' if not plain
-        else 'a ref(), a source() or the name of a table'
+        relation is string or relation.identifier is defined, 'bake_time_overrides', relation, 'a ref(), a source() or the name of a table'
     ) -%}
+    {#- The message names no relation, because a ref() gives the model itself during the parse. -#}
+    {%- if not (rule.loaded_at and plain) -%}
+        {%- do exceptions.raise_compiler_error(
+            'The argument bake_time_overrides must be left out, because '
+            ~ ('sequence names no column.' if rule.loaded_at else 'it needs store.')
+        ) -%}
+    {%- endif -%}
     {%- do return({'relation': relation, 'columns': plain}) -%}
 {%- endmacro %}
 

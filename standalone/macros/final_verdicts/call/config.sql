@@ -8,7 +8,9 @@
         {%- set name = none if relation is not string else 'subquery' if '(' in relation and this | string in relation else relation -%}
         {%- set input = {'name': name, 'loaded_at': rule.loaded_at} -%}
         {%- do config(meta={'resequencer_arguments': noted, 'resequencer_input': input}) -%}
-        {%- do config(post_hook=['{{ resequencer.print_run_counts() }}', '{{ resequencer.keep_model_quick() }}']) -%}
+        {%- do config(post_hook=[
+            '{{ resequencer.drop_copy_of_model() }}', '{{ resequencer.print_run_counts() }}', '{{ resequencer.keep_model_quick() }}',
+        ]) -%}
     {%- endif -%}
 {%- endmacro %}
 

@@ -13,6 +13,12 @@
         ) -%}
     {%- endfor -%}
 
+    {%- for name in input_names if '`' in name and resequencer.is_incremental_delta_model() and resequencer.is_building() -%}
+        {%- do exceptions.raise_compiler_error(
+            "Delta cannot merge the column " ~ name ~ ', because its name has a backtick. Fix: rename it in the input.'
+        ) -%}
+    {%- endfor -%}
+
     {%- do resequencer.check_kept_columns(resequencer.arguments_over_stored_rows(rule), names, input_names) -%}
 
     {#- On Iceberg, the predicate would hide a concurrent run that has added only settled rows. dbt-spark ignores target_alias. -#}

@@ -6,6 +6,7 @@
           exists          whether there is a stored table to continue
           names, hashes   see stored_format.sql
           run, clock_us   the number and the clock of the newest run that has written a row. They are 0 and none at first
+          run_id          that run's id, if it has one
           timers_from_us  the moment after the clock at which the bake time last changed. No timer ends earlier
           cursor          see loads_to_read
           schema          see input_schema
@@ -23,7 +24,6 @@
     {%- set names, hashes = resequencer.verdict_names(rule.prefix, rule.is_sorted), resequencer.hashes_of_rule(relation, rule) -%}
 
     {#- What the model has stored. -#}
-    {%- do resequencer.check_first_build() -%}
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
     {%- set stored = resequencer.stored_run(rows, rule, names, types, hashes) -%}
@@ -59,6 +59,7 @@
         'names': names,
         'hashes': hashes,
         'run': stored.run,
+        'run_id': stored.id,
         'clock_us': stored.clock_us,
         'timers_from_us': stored.clock_us + 1 if has_other_bake_time else stored.timers_from_us,
         'cursor': dict(cursor, unread_filter='false') if is_idle and stored.run else cursor,
@@ -108,7 +109,7 @@
     {#- The overrides with the `types` of their relation, and only the `columns` that it has. A CTE is taken to have all of them. -#}
     {%- if overrides is none -%}{%- do return(none) -%}{%- endif -%}
     {%- set types, columns = resequencer.known_columns(overrides.relation), [] -%}
-    {%- for sql in overrides.columns if not types or resequencer.stored_type(sql | trim('`'), types) -%}
+    {%- for sql in overrides.columns if not types or resequencer.stored_type(modules.re.sub('^`|`(`?)', '\\1', sql), types) -%}
         {%- do columns.append(sql) -%}
     {%- endfor -%}
     {%- do resequencer.check_argument(

@@ -1,5 +1,6 @@
 {% macro refresh_of_verdicts(relation, rule) -%}
     {#- The `rows` that a run reads, and the `guard` of check_refresh. A full refresh may add the expired rows to the input. -#}
+    {%- do resequencer.check_own_table() -%}
     {%- set types = resequencer.types_of_replaced_table() -%}
     {%- set names = resequencer.verdict_names(rule.prefix, is_sorted=true) -%}
     {#- A call without final verdicts may pass on the columns of such a model, but they stand before its own. -#}
@@ -9,14 +10,25 @@
 
     {%- do resequencer._check_no_row_rejected(names) if names.reason in types and resequencer.is_building() -%}
     {%- set identity = resequencer._identity_of_stored_rows(rule, resequencer.known_columns(relation), types) -%}
-    {%- set can_keep = identity and rule.loaded_at and names.last_run in types and resequencer.can_read_replaced_table() -%}
-    {%- if can_keep and resequencer.expired_rows_choice() == 'keep' and not resequencer.is_partial_run() -%}
+    {%- set can_keep = identity and rule.loaded_at and names.last_run in types and resequencer.is_incremental_model() -%}
+    {%- set keeps = can_keep and resequencer.expired_rows_choice() == 'keep' and not resequencer.is_partial_run() -%}
+    {#- Missing positions also show the deletions of release 0.9.0, which left no note. -#}
+    {%- if resequencer.notes_of_table(this).deleted
+        or (keeps and resequencer.lacks_released_rows(this, rule.sequence | select('in', identity) | list, names)) -%}
+        {%- do exceptions.raise_compiler_error(
+            'Released rows have been deleted from ' ~ model.name ~ ', as by delete_old_rows, so a rebuild would take them for missing.'
+            ~ ' Fix: run it without --full-refresh. To rebuild it from the input alone, as after you have restored all of that,'
+            ~ " add --vars '{resequencer__expired_rows: drop}'." ~ resequencer.after_restored_rows(this)
+        ) -%}
+    {%- elif keeps -%}
         {%- do return({'rows': resequencer._with_expired_rows(relation, rule, names, types, identity), 'guard': none}) -%}
     {%- endif -%}
+
     {%- set arguments = rule.sequence + rule.message_id + [rule.number, rule.arrived_at, rule.loaded_at] -%}
-    {%- set count = resequencer._count_of_expired_rows(relation, identity) if identity else 'select count(*) from ' ~ this -%}
-    {%- set guard = resequencer.check_refresh(count, resequencer.can_be_queried(relation, arguments), can_keep) -%}
-    {%- do return({'rows': relation, 'guard': guard}) -%}
+    {%- set can_ask = resequencer.can_be_queried(relation, arguments) -%}
+    {%- set stored = resequencer.table_to_compare(can_ask) -%}
+    {%- set count = resequencer._count_of_expired_rows(relation, stored, identity) if identity else 'select count(*) from ' ~ stored -%}
+    {%- do return({'rows': relation, 'guard': resequencer.check_refresh(count, can_ask, can_keep)}) -%}
 {%- endmacro %}
 
 {% macro _check_no_row_rejected(names) -%}
@@ -57,14 +69,14 @@
     {%- do return([]) -%}
 {%- endmacro %}
 
-{% macro _count_of_expired_rows(relation, identity) -%}
+{% macro _count_of_expired_rows(relation, stored, identity) -%}
     select coalesce(sum(surplus), 0)
     from (
         select greatest(sum(_sign), 0) as surplus
         from (
             select -1 as _sign, {{ resequencer._numbered(identity) }} from {{ relation }}
             union all
-            select 1, {{ resequencer._numbered(identity) }} from {{ this }}
+            select 1, {{ resequencer._numbered(identity) }} from {{ stored }}
         )
         group by _key_{{ range(1, identity | length + 1) | join(', _key_') }}
     )
@@ -96,7 +108,8 @@
                 false as _was_valid, {{ resequencer._numbered(identity) }}, {{ schema.input_row }} as _row
             from {{ relation }}
             union all
-            select 1, {{ names.verdict }} <> 'failure', {{ resequencer._numbered(identity) }}, {{ schema.stored_row }} from {{ this }}
+            select 1, {{ names.verdict }} <> 'failure', {{ resequencer._numbered(identity) }}, {{ schema.stored_row }}
+            from {{ resequencer.replaced_rows() }}
         ),
         _unmatched as (
             select *, sum(_sign) over ({{ same }}, xxhash64(string(struct({{ stored | join(', ') }})))

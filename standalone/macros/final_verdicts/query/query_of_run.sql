@@ -51,7 +51,7 @@
             {%- endif %}
             {{ resequencer.unannounced_total(rule) or 'bigint(null)' }} as {{ names.total }},
             {{ rule.start or 'bigint(null)' }} as {{ names.start }},
-            {{ run }}L as {{ names.run }},
+            {{ resequencer._next_run(plan) }} as {{ names.run }},
             {{ resequencer._last_load(cursor) | indent(4) }} as {{ names.last_load }},
             {{ resequencer._facts_of_run(rule, plan, rows) }} as {{ names.last_run }}
         from _judged
@@ -107,6 +107,20 @@
                 {%- endif %}
                 else stored.pending_key
             end
+{%- endmacro %}
+
+{% macro _next_run(plan) -%}
+    {#- SQL for the run's number. A refresh or a restore since the plan has removed the previous run, and the merge must then stop. -#}
+    {%- if not plan.run or plan.is_idle -%}{%- do return((plan.run + 1) ~ 'L') -%}{%- endif -%}
+            (
+                select if(count(*) = 0, raise_error({{ resequencer.overtaken_error() }}), {{ plan.run + 1 }}L)
+                from (
+                    select 1 from {{ this }}
+                    where {{ plan.names.run }} = {{ plan.run }}
+                        {{- ' and ' ~ resequencer.stored_fact(plan.names.last_run, 'id') ~ ' = ' ~ plan.run_id if plan.run_id }}
+                    limit 1
+                )
+            )
 {%- endmacro %}
 
 {% macro _last_load(cursor) -%}

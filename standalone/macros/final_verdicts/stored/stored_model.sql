@@ -97,6 +97,21 @@
     {%- do return({}) -%}
 {%- endmacro %}
 
+{% macro is_built(node) -%}
+    {%- do return(adapter.get_relation(database=node.database, schema=node.schema, identifier=node.alias) is not none) -%}
+{%- endmacro %}
+
+{% macro lacks_released_rows(table, sequence, names) -%}
+    {#- Whether positions are missing. If `sequence` was edited, the hash in the row's key still shows the stored sequence. -#}
+    {%- set is_lacking = 'max(' ~ names.release_position ~ ') > count(' ~ names.release_position ~ ')' -%}
+    {%- for key in [resequencer.sequence_key_of(sequence), 'split(' ~ resequencer.stored_row_key(table, names) ~ ", '-')[1]"] -%}
+        {%- if not run_query('select 1 from ' ~ table ~ ' group by ' ~ key ~ ' having ' ~ is_lacking ~ ' limit 1').rows -%}
+            {%- do return(false) -%}
+        {%- endif -%}
+    {%- endfor -%}
+    {%- do return(true) -%}
+{%- endmacro %}
+
 {% macro stored_arrival(arrived_at, columns) -%}
     {#- The argument arrived_at, or a null if the model does not store its column. `columns` is empty if they are not known. -#}
     {%- set is_lost = columns and resequencer.columns_not_named_in(columns, [arrived_at]) == columns | list -%}
@@ -135,6 +150,11 @@
 {% macro stored_fact(last_run, name) -%}
     {#- SQL for a number among the run_fact_keys. -#}
     bigint(get_json_object({{ last_run }}, '$.{{ resequencer.run_fact_keys()[name] }}'))
+{%- endmacro %}
+
+{% macro id_of_run(names) -%}
+    {#- SQL for the id of the run that wrote a row. Runs of release 0.8.0 have only a clock. -#}
+    coalesce({{ resequencer.stored_fact(names.last_run, 'id') }}, {{ resequencer.stored_fact(names.last_run, 'clock_us') }})
 {%- endmacro %}
 
 {% macro _check_stored_model(relation, columns, sequence, names, sort_key) -%}
