@@ -154,7 +154,7 @@ class Project:
     def refresh(self):
         self.expire()
         command = "run", "--select", "ordered", "--full-refresh", "--vars", "resequencer__expired_rows: keep"
-        if any(row.state == "rejected" for row in self.oracle.rows.values()):
+        if any(row.state == "rejected" and not row.is_deleted for row in self.oracle.rows.values()):
             assert "judge_again has rejected" in self.user.refusal(*command)
         elif self.has_deleted_rows():
             assert "Released rows have been deleted" in self.user.refusal(*command)
