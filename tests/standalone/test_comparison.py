@@ -13,8 +13,8 @@ def test_the_preview_prints_the_report_of_the_manual(user):
     rows = [(7, 1, 0, 1), (7, 3, 1, 1), (7, 2, 21, 1)]
     table = user.append("events", COLUMNS.replace("string", "int"), rows)
 
-    def preview(bake_time, more=""):
-        model = call("resequence", table, **ARGUMENTS, bake_time=bake_time, loaded_at="load_id")
+    def preview(bake_time, more="", **edits):
+        model = call("resequence", table, **ARGUMENTS | edits, bake_time=bake_time, loaded_at="load_id")
         user.models(ordered_versions=final_config() + model)
         return "run-operation", "resequencer.preview_verdicts", "--args", f"{{model: ordered_versions{more}}}"
 
@@ -25,6 +25,9 @@ def test_the_preview_prints_the_report_of_the_manual(user):
     assert user.log[0].startswith("### 0 of 3 verdicts differ")
     assert "1 of 3 verdicts differ" in user.refusal(*preview("30m", ", fail_on_difference: true"))
     assert user.log[0].replace(user.schema, "shop") + "\n````" in read("docs/model/comparing-verdicts.md")
+
+    user.dbt(*preview("10m", number="4 - version"))
+    assert '{"order_id":7,"4 - version":1}' in user.log[0]
 
     user.rows("delete from {s}.ordered_versions where version = 1")
     assert "lacks released rows" in user.refusal(*preview("30m"))

@@ -121,17 +121,23 @@ def test_an_incremental_run_warns_of_failures_conflicts_and_restarts(user):
 
     assert run(*scans(20, "Oslo", 9)) == []
     conflict, restart = run(*scans(30, "Oslo", 9), ("A", "10.0", "2026-01-31 12:31", "Rome", 3))
-    assert conflict.startswith("1 row repeats a number with other contents, such as number 10 of A.")
-    assert restart.startswith("The newest 19 rows of A are all bypassed, most of them as duplicate.")
+    assert conflict.startswith(
+        "1 row repeats a number with other contents, such as number 10 of the sequence A."
+    )
+    assert restart.startswith(
+        "The newest 19 rows of the sequence A are all bypassed, most of them as duplicate."
+    )
     assert "same number, but other contents" in explained("A", 10)
 
     # Only the id counts, also in the rows that are stored already.
     assert run(*scans(40, "Rome", 2), ("A", "11", "2026-01-31 12:41", None, 4), message_id="parcel") == []
     (conflict,) = run(*scans(50, "Rome", 2), message_id="depot")
-    assert conflict.startswith("2 rows repeat a number with another message_id, such as number 1 of A.")
+    assert conflict.startswith(
+        "2 rows repeat a number with another message_id, such as number 1 of the sequence A."
+    )
 
-    # Each load has one arrival time. The offsets of B restart below the skipped ones.
+    # Each load has one arrival time. The offsets of the sequence B restart below the skipped ones.
     run(("B", "900", "2026-01-31 13:00", None, 5), bake_time="0s")
     late, restart = run(*(("B", str(n), "2026-01-31 14:00", None, 6) for n in range(1, 11)), bake_time="0s")
     assert late.startswith("Most new rows are late: 10 of 10.")
-    assert restart.startswith("The newest 10 rows of B are all bypassed, most of them as late.")
+    assert restart.startswith("The newest 10 rows of the sequence B are all bypassed, most of them as late.")

@@ -101,6 +101,11 @@ def test_an_incremental_model_survives_whatever_precedes_its_rebuild(user):
 
     (user.root / "models/versions.yml").write_text("models: [{name: ordered, versions: [{v: 1}]}]")
     assert "ordered_v1 would begin without the rows of" in user.refusal("run")
+    pointer = "config: {latest_version_pointer: {enabled: true}}"
+    (user.root / "models/versions.yml").write_text(
+        f"models: [{{name: ordered, versions: [{{v: 1}}], {pointer}}}]"
+    )
+    assert "dbt would replace the table" in user.refusal("run")
 
 
 @pytest.mark.long(part="standalone")

@@ -24,9 +24,15 @@ def test_a_call_with_two_meanings_stops_and_an_incremental_one_stores_nothing(us
         verdicts=call("resequence", table, **ORDER, start=0, loaded_at="second"),
         keys=TABLE + call("latest_state", table, key="id", order_by="n", loaded_at="second"),
     )
+    if FILE_FORMAT == "delta":
+        user.models(
+            odd=f"select *, 1 as `a``b` from {user.schema}.events",
+            of_odd=call("resequence", "ref('odd')", **ORDER, start=0, store="delta"),
+        )
     assert_stopped(
         user,
-        dict.fromkeys(["final", "view", "gaps"], "the call has no start. Fix: give start=0")
+        dict.fromkeys(["of_odd"] * (FILE_FORMAT == "delta"), "Delta cannot merge the column a`b")
+        | dict.fromkeys(["final", "view", "gaps"], "the call has no start. Fix: give start=0")
         | dict.fromkeys(["verdicts", "keys"], "has store or loaded_at, but is materialized as"),
     )
     assert user.rows("select reason from {s}.from_one order by n") == [("before_start",), (None,)]

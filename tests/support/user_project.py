@@ -10,7 +10,6 @@ from uuid import uuid4
 
 import yaml
 from dbt.adapters.factory import FACTORY
-from dbt.adapters.spark.session import Cursor
 from dbt.cli.main import dbtRunner
 from tests.support.dbt_caches import without_debug_events
 from tests.support.reporting import count_runs
@@ -90,6 +89,9 @@ class UserProject:
     @contextmanager
     def statements(self, before_each=lambda _: None):
         """Yields the list of the statements that dbt sends meanwhile. `before_each` may act first, or raise an error."""
+        # An environment with dbt-fabricspark lacks this module.
+        from dbt.adapters.spark.session import Cursor
+
         sent, execute = [], Cursor.execute
 
         def noted(cursor, sql, *parameters):

@@ -67,6 +67,7 @@ def refuses(macros):
         ({"sort_key": "second"}, "number is 'n', but it must be left out with sort_key"),
         ({"planned_times": True}, "planned_times is True, but it must be left out, because it needs sort_key"),
         ({"number": "least(n, 1), n"}, "number is 'least(n, 1), n', but it must be one column"),
+        ({"bake_time_overrides": "waits"}, "bake_time_overrides must be left out, because it needs store."),
         ({"prefix": "a b"}, "prefix is 'a b', but"),
         ({"store": "parquet"}, "store is 'parquet', but it must be 'delta' or 'iceberg'"),
         ({"strict_bake_time": False}, "strict_bake_time is False, but it must be true, because the call has no store"),
@@ -131,3 +132,7 @@ def test_a_wrong_argument_of_a_state_table(refuses, arguments, said):
 )  # fmt: skip
 def test_a_wrong_argument_of_accumulate(refuses, initial, step, said):
     refuses(said, "accumulate", {"initial": initial, "step": step})
+
+
+def test_a_message_shows_a_time_beyond_the_calendar(macros):
+    assert macros.macros["shown_time"](253402300800 * 10**6) == "a time after the year 9999"

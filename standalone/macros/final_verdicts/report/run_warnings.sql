@@ -38,7 +38,8 @@
 {% macro _late_warning(late_count, new_count) -%}
     {%- do return(
         'Most new rows are late: {:,} of {:,}.'.format(late_count, new_count) ~ ' A file may have landed late, or a sender may have'
-        ~ ' restarted. Fix: to release such rows, see docs/model/repair.md. To wait for them next time, give a longer bake_time.'
+        ~ ' restarted. Fix: to release such rows, run the operation resequencer.judge_again with late: true.'
+        ~ ' To wait for them next time, give a longer bake_time.'
     ) -%}
 {%- endmacro %}
 
@@ -71,9 +72,9 @@
     {%- for found in resequencer.all_rows(query) -%}
         {%- do return(
             'The newest {:,} rows'.format(found.row_count) ~ resequencer._of_sequence(found) ~ ' are all bypassed, most of them as '
-            ~ found.reason ~ '. ' ~ (
-                'Its sort key may have gone back. Fix: give a key that only rises.' if rule.is_sorted
-                else 'Its counter may have restarted. Fix: add a boot id to sequence, or give the time of the sender as sort_key.'
+            ~ found.reason ~ '. ' ~ ('Unless a file has landed late, its' if found.reason == 'late' else 'Its') ~ (
+                ' sort key may have gone back. In that case, give a key that only rises.' if rule.is_sorted
+                else ' counter may have restarted. In that case, add a boot id to sequence, or give the time of the sender as sort_key.'
             )
         ) -%}
     {%- endfor -%}
@@ -97,5 +98,5 @@
 {%- endmacro %}
 
 {% macro _of_sequence(found) -%}
-    {%- do return(' of ' ~ found.sequence if found.sequence else '') -%}
+    {%- do return(' of the sequence ' ~ found.sequence if found.sequence else '') -%}
 {%- endmacro %}

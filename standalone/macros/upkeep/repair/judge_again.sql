@@ -42,7 +42,7 @@
     {%- for reader in readers.repaired | reverse -%}
         {%- do resequencer.write_note(reader, 'repair', [stored.run, id, command]) -%}
         {%- do resequencer._delete_reopened_rows(reader, steps, rule.sequence, names, not readers.need_whole_sequences) -%}
-        {%- do print(reader ~ ' is repaired by its next run.') -%}
+        {%- do print(reader ~ ': the reopened rows are deleted. Its next run adds them again.') -%}
     {%- endfor -%}
     {%- do resequencer.write_note(table, 'repair', [stored.run, id - 1, command, previous_id]) -%}
     {%- do resequencer._reopen_rows(table, steps, names, types) -%}
