@@ -96,7 +96,7 @@ def follow_in_runs(user, rows, order, recipes, run_count, seed):
     ("order", "recipes", "longest", "run_count"),
     [
         pytest.param("numbers", list(RECIPES), 1200, 2, id="numbers"),
-        pytest.param("times", [sessions], 100, 3, id="times"),
+        pytest.param("times", [sessions], 100, 3, id="times", marks=LONG),
         pytest.param("numbers", list(RECIPES), 300, 7, id="many_numbers", marks=LONG),
         pytest.param("times", list(RECIPES), 300, 5, id="many_times", marks=LONG),
         # The first pass sets its results aside after 4,096 parts.

@@ -5,6 +5,7 @@ import os
 import shlex
 from pathlib import Path
 
+import pytest
 from tests.support.manual import blocks, read
 from tests.support.user_project import FILE_FORMAT, call, merged_by
 
@@ -32,6 +33,16 @@ def ids_in_summary_files(user):
     return {key.part_1 for key in values_in_files(user, "sequence_key struct<part_1: decimal(38, 10)>")}
 
 
+def age_the_log(user, name):
+    """Delta deletes the commits of over 30 days when it writes a checkpoint."""
+    properties = "delta.checkpointInterval = 1, delta.deletedFileRetentionDuration = 'interval 9 days'"
+    user.rows(f"alter table {{s}}.{name} set tblproperties ({properties})")
+    for number, file in enumerate(files_of(user, f"{name}/_delta_log/0*")):
+        os.utime(file, (10**9 + number, 10**9 + number))
+    user.rows(f"alter table {{s}}.{name} set tblproperties (note = 'today')")
+    assert not files_of(user, f"{name}/_delta_log/{0:020}.json")
+
+
 def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_files(user, session_settings):
     def erase(page, *changes):
         (command,) = (
@@ -45,7 +56,7 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
         user.rows(
             f"insert into {{s}}.order_events select /*+ coalesce(1) */ * from values {str(rows)[1:-1].rstrip(',')}"
         )
-        user.dbt("run")
+        user.dbt("run", *["--exclude", "consumer"] * (rows[0][1] > 1))
 
     session_settings({"spark.sql.sources.parallelPartitionDiscovery.parallelism": "2"})
     user.limit_upkeep(later_rows=3)
@@ -65,6 +76,7 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
             store=FILE_FORMAT,
         ),
         customers=config + call("state_history", table, key="id", order_by="n", store=FILE_FORMAT),
+        consumer=merged_by("settled_run") + "select id, settled_run from {{ ref('ordered_versions') }}",
     )
     land((7, 1, "erased"), (8, 1, "kept"))
     land((7, 2, "erased too"))
@@ -73,7 +85,10 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
     assert len(user.rows("select * from {s}.customers")) == 3
     assert emails_in_files(user) == {"erased", "erased too", "kept"}
     assert ids_in_summary_files(user) == ({7, 8} if FILE_FORMAT == "delta" else set())
-    user.dbt(*erase("retention"))
+    assert "must be in quotes" in user.refusal(*erase("retention", ("sequence: 7", "sequence: 7.10")))
+    if FILE_FORMAT == "delta":
+        age_the_log(user, "order_events")
+    assert f"are still in: {user.schema}.consumer." in user.refusal(*erase("retention"))
     assert 7 not in ids_in_summary_files(user)
     assert user.log == [
         "Erasing the rows with id = 7.",
@@ -91,16 +106,7 @@ def test_erase_removes_a_sequence_and_a_key_from_incremental_models_and_their_fi
     ]
 
 
-def age_the_log(user):
-    """Delta deletes the commits of over 30 days when it writes a checkpoint."""
-    properties = "delta.checkpointInterval = 1, delta.deletedFileRetentionDuration = 'interval 9 days'"
-    user.rows(f"alter table {{s}}.events set tblproperties ({properties})")
-    for number, file in enumerate(files_of(user, "events/_delta_log/0*")):
-        os.utime(file, (10**9 + number, 10**9 + number))
-    user.rows("alter table {s}.events set tblproperties (note = 'today')")
-    assert not files_of(user, f"events/_delta_log/{0:020}.json")
-
-
+@pytest.mark.long(part="standalone")
 def test_erase_finishes_in_an_incremental_project_or_names_the_remaining_copies(user, session_settings):
     session_settings({"spark.sql.sources.parallelPartitionDiscovery.parallelism": "33"})
 
@@ -139,7 +145,7 @@ def test_erase_finishes_in_an_incremental_project_or_names_the_remaining_copies(
 
     remaining = f"{user.schema}.consumer."
     if FILE_FORMAT == "delta":
-        age_the_log(user)
+        age_the_log(user, "events")
         with user.statements(interrupt):
             assert "interrupted" in user.refusal(*erase("events"))
     else:

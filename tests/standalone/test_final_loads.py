@@ -261,4 +261,4 @@ def test_incremental_models_follow_text_and_a_load_in_the_future(user):
     # dbt-spark lists no table if another job drops one at that moment.
     with patch.object(SparkAdapter, "list_relations_without_caching", return_value=[]):
         errors = user.errors("run")
-    assert [name for name in sorted(errors) if "would replace it" in errors[name]] == ["of_epoch", "of_text", "ordered"]  # fmt: skip
+    assert [name for name in sorted(errors) if "would replace the model" in errors[name]] == ["of_epoch", "of_text", "ordered"]  # fmt: skip

@@ -110,6 +110,7 @@ def test_data_is_taken_back_from_an_incremental_model(user):
     ]
 
 
+@pytest.mark.long(part="standalone")
 def test_an_incremental_model_of_many_partitions_in_a_shared_log_stays_small(user):
     def of_partition(op, lsn, number, **row):
         return event(op, {"lsn": lsn, "table": f"orders_{number}"}, **row)

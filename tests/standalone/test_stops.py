@@ -1,5 +1,6 @@
 """A run that is sure of a wrong result stops before it writes."""
 
+import pytest
 from tests.support.user_project import ADDED, FILE_FORMAT, call, final_config
 
 ORDER = {"sequence": "id", "number": "n", "arrived_at": "timestamp_seconds(second)"}
@@ -61,6 +62,7 @@ def test_incremental_state_tables_stop_at_changes_that_they_cannot_order(user):
     )
 
 
+@pytest.mark.long(part="standalone")
 def test_an_incremental_model_survives_a_retyped_load_and_checks_each_type(user, session_settings):
     def land(load="load", qty="qty", price="price", up_to=2):
         user.models(
