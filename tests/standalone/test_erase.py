@@ -160,3 +160,28 @@ def test_erase_finishes_in_an_incremental_project_or_names_the_remaining_copies(
     assert emails_in_files(user) == {"kept"}
     retentions = [value for name, value in user.rows("show tblproperties {s}.events") if "etention" in name]
     assert retentions == ["interval 9 days"] * (FILE_FORMAT == "delta")
+
+
+@pytest.mark.long(part="standalone")
+def test_an_incremental_consumer_continues_after_its_newest_run_is_erased(user, session_settings):
+    def land(sequence, number):
+        user.rows(f"insert into {{s}}.events values ('{sequence}', {number}, 0)")
+        user.dbt("run")
+
+    session_settings({"spark.sql.sources.parallelPartitionDiscovery.parallelism": "2"})
+    # Delta cannot merge a column whose name has a backtick.
+    sequence = "id" if FILE_FORMAT == "delta" else "`i``d`"
+    user.rows(f"create table {{s}}.events ({sequence} string, n int, last_load int) using {FILE_FORMAT}")
+    ordered = call("resequence", repr(f"{user.schema}.events"), sequence=sequence, number="n", arrived_at="timestamp_seconds(n)", store=FILE_FORMAT)  # fmt: skip
+    user.models(
+        bake_times=f"select 'kept' as {sequence}, 0 as bake_time_ms",
+        ordered=ordered.replace(") }}", ", bake_time_overrides=ref('bake_times')) }}"),
+        consumer=merged_by("settled_run") + call("new_releases", "ref('ordered')"),
+    )
+    land("kept", 1)
+    land("erased", 1)
+    also = [f"{user.schema}.{name}" for name in ("events", "consumer")]
+    arguments = json.dumps({"model": "ordered", "sequence": "erased", "also": also})
+    user.dbt("run-operation", "resequencer.erase", "--args", arguments)
+    land("kept", 2)
+    assert user.rows("select n, settled_run from {s}.consumer order by 1") == [(1, 1), (2, 3)]
