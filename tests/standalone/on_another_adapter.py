@@ -105,11 +105,16 @@ def test_every_macro_builds_twice(user):
     assert "The config not_matched_by_source_action" in user.refusal("run", "--select", "customers")
 
 
-def test_a_refresh_keeps_the_rows_of_a_table_that_is_emptied_or_dropped_first(user):
+@pytest.mark.parametrize(
+    "cause", ["second_materialization", "shallow_clone"] if ADAPTER == "databricks" else ["any_table"]
+)
+def test_a_refresh_keeps_the_rows_of_a_table_that_is_emptied_or_dropped_first(user, monkeypatch, cause):
     def land(*numbers):
         return user.replace("scans", "n int", [(n,) for n in numbers])
 
-    if ADAPTER == "databricks":
+    if cause == "shallow_clone":
+        monkeypatch.setattr("tests.support.databricks_connection.TABLE_TYPE", "managed_shallow_clone")
+    elif cause == "second_materialization":
         project = user.root / "dbt_project.yml"
         project.write_text(project.read_text().replace("flags:", "flags:\n  use_materialization_v2: true"))
     ordered = call("resequence", land(1, 2), number="n", arrived_at="timestamp_seconds(n)", store="delta")

@@ -12,6 +12,7 @@ from databricks.sql.utils import ParamEscaper
 from dbt.adapters.databricks.spog.probe import HostMetadata
 from pyspark.errors import PySparkException
 
+TABLE_TYPE = "managed"
 TABLE_COLUMNS = ["table_name", "table_type", "file_format", "table_owner", "databricks_table_type"]
 
 
@@ -63,7 +64,7 @@ class Cursor:
         return [
             (one.name, "view", None, "", None)
             if one.tableType == "VIEW"
-            else (one.name, "table", "delta", "", "managed")
+            else (one.name, "table", "delta", "", TABLE_TYPE)
             for one in (catalog.listTables(schema) if catalog.databaseExists(schema) else [])
             if not one.isTemporary
         ]

@@ -36,7 +36,8 @@
         {#- Another model of final verdicts counts its own runs. -#}
         {%- if not resequencer.stored_type(names.settled_run, child.types) or names.last_run in child.types -%}
             {%- set run = 0 if child.is_consumer and not child.types else none -%}
-            {%- do print(child.table ~ ' is no consumer, so no rows are kept for it.') if run is none -%}
+            {%- do print(child.table ~ ' is no consumer, so no rows are kept for it. A full refresh of it loses the deleted rows.')
+                if run is none -%}
         {%- elif child.follows | length == 1 and not resequencer.can_continue(child, node.relation_name, names, prefix) -%}
             {%- set run = 0 -%}
         {%- else -%}

@@ -53,12 +53,13 @@
 {%- endmacro %}
 
 {% macro _report_repair(model, found, readers) -%}
-    {%- do print('{}: {} pending in {}, and {:,} rejected. Next: dbt run --select {}+'.format(
-        model, resequencer.counted(found.changed_count - found.rejected_count, 'row is', 'rows are'),
-        resequencer.counted(found.sequence_count, 'sequence', 'sequences'), found.rejected_count, model
-    )) -%}
     {%- set outdated = (readers.stopped + readers.unaware) | map(attribute='node.name') | join(' ') -%}
-    {%- do print('These models need a refresh: dbt run --full-refresh --select ' ~ outdated) if outdated -%}
+    {%- do print('{}: {} pending in {}, and {:,} rejected. Next: dbt run --select {}+{}'.format(
+        model, resequencer.counted(found.changed_count - found.rejected_count, 'row is', 'rows are'),
+        resequencer.counted(found.sequence_count, 'sequence', 'sequences'), found.rejected_count, model,
+        ' --exclude ' ~ outdated.split() | join('+ ') ~ '+' if outdated else ''
+    )) -%}
+    {%- do print('Then refresh the models that are not repaired: dbt run --full-refresh --select ' ~ outdated) if outdated -%}
 {%- endmacro %}
 
 {% macro _counts_of_repair(steps) -%}

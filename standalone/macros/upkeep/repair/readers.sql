@@ -46,14 +46,17 @@
 
 {% macro check_refreshes_are_confirmed(readers, table, sequence, names) -%}
     {%- set unaware = readers.unaware | map(attribute='table') | join(', ') -%}
+    {%- set stopped = readers.stopped | map(attribute='table') | join(', ') -%}
     {%- set direct = (readers.stopped + readers.unaware) | selectattr('follows', 'eq', [table]) | map(attribute='table') | join(', ') -%}
     {%- set loses_rows = direct
         and (resequencer.notes_of_table(table).deleted or resequencer.lacks_released_rows(table, sequence, names)) -%}
     {%- if unaware or loses_rows -%}
         {%- do exceptions.raise_compiler_error([
             unaware and 'These incremental models would not notice the repair: ' ~ unaware ~ '.',
+            stopped and 'These consumers would stop until they are refreshed: ' ~ stopped ~ '.',
             loses_rows and 'These models would need a refresh, which loses the rows that delete_old_rows has deleted: ' ~ direct ~ '.',
-            'Nothing is changed. Fix: name each table that has the sequence and its runs in the argument also.',
+            'Nothing is changed. Fix: in the argument also, name each table that has the columns of the sequence and',
+            names.settled_run ~ '.',
             'For the others, give will_refresh: true, and run them with --full-refresh afterwards.',
         ] | select | join(' ')) -%}
     {%- endif -%}
