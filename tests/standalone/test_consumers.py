@@ -4,7 +4,6 @@ import json
 import re
 from concurrent.futures import ThreadPoolExecutor
 
-import pytest
 from tests.support.manual import blocks, read
 from tests.support.user_project import FILE_FORMAT, call, in_file_format, merged_by
 
@@ -127,7 +126,6 @@ def test_incremental_consumers_read_each_row_once(user):
     assert user.rows("select seen from {s}.seen where version = 4") == [("4321",)]
 
 
-@pytest.mark.long(part="standalone")
 def test_delete_old_rows_keeps_the_rows_that_an_incremental_consumer_has_not_read(user):
     def versions_after_deleting():
         arguments = "{model: ordered_versions, older_than: 90d}"
