@@ -171,21 +171,22 @@ def with_remembered_ids(result: Result, arrivals: Sequence[Arrival]) -> Result:
     """The verdicts of the macro for sorted keys, from those of the ledger.
 
     The ledger forgets the ids below its threshold, so a copy is ``late`` there. The macro keeps every row, and
-    calls it a ``duplicate``. Verdicts, times and positions are the same.
+    calls it a ``duplicate``, or a ``conflicting_duplicate`` if its body differs. Verdicts, times and positions
+    are the same.
     """
     firsts: dict[tuple[int, str], int] = {}
     for position in sorted(range(len(arrivals)), key=result.moments.__getitem__):
         firsts.setdefault((arrivals[position].key, arrivals[position].message_id), position)
+
+    def named(position: int, verdict: Verdict) -> Verdict:
+        first = firsts[arrivals[position].key, arrivals[position].message_id]
+        if first == position or verdict.reason not in ("late", "duplicate"):
+            return verdict
+        is_equal = arrivals[first].body == arrivals[position].body
+        return replace(verdict, reason="duplicate" if is_equal else "conflicting_duplicate")
+
     snapshots = [
-        replace(
-            snapshot,
-            verdicts=tuple(
-                replace(one, reason="duplicate")
-                if one.reason == "late" and position not in firsts.values()
-                else one
-                for position, one in enumerate(snapshot.verdicts)
-            ),
-        )
+        replace(snapshot, verdicts=tuple(named(*one) for one in enumerate(snapshot.verdicts)))
         for snapshot in result.snapshots
     ]
     return replace(result, snapshots=tuple(snapshots))

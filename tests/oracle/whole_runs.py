@@ -1,6 +1,7 @@
 """The rule of final verdicts without ``strict_bake_time``: a run sorts all that it has, and then ends the timers.
 
 So a message is late only if an earlier run has released a higher one. The bake time is the shortest wait.
+``edits.py`` has the further rules for stray numbers, bad rows and edits of the input.
 """
 
 from collections.abc import Sequence
