@@ -9,6 +9,7 @@
         {%- set new = counts | selectattr('is_new') | list -%}
         {%- do _warn_of_padded_ids(batch) if counts | selectattr('padded_count') | list -%}
         {%- do _warn_of_restarts(batch) if 'bypass' in new | map(attribute='disposition') -%}
+        {%- do _warn_of_zeros(batch) if groups_without_start() and 'before_start' in new | map(attribute='reason') -%}
         {%- do warn_of_unidentified_restarts(this, batch.number) if has_mode('declared_by') -%}
 
         {%- set arrived = _total(new) - _total(counts | rejectattr('is_new')) -%}
@@ -121,6 +122,19 @@
             ~ ' Fix: set resequencer__columns.sequence_id to trim('
             ~ settings().columns.get('sequence_id', 'sequence_id') ~ '), and run once with --full-refresh.'
         ) -%}
+    {%- endfor -%}
+{%- endmacro %}
+
+{% macro _warn_of_zeros(batch) -%}
+    {%- set query -%}
+        select {{ missing_start_error() }}
+        from {{ this }}
+        where batch_group = {{ batch.number }} and reason = 'before_start' and sequence_number = 0
+            and order_group in {{ sql_texts(groups_without_start()) }}
+        limit 1
+    {%- endset -%}
+    {%- for row in run_query(query).rows -%}
+        {%- do exceptions.warn('resequencer: ' ~ printable(row[0]) ~ ' It is bypassed as before_start.') -%}
     {%- endfor -%}
 {%- endmacro %}
 

@@ -34,6 +34,10 @@ unit_tests:
       and last number come from earlier runs. fills: filled numbers take part, but reveal no gaps. sessions: last flags and starts
       are ignored. beside: not orderable. claimed: rejected by an earlier step.
     given:
+      - input: ref('int_resequencer__current_batch')
+        format: sql
+        rows: |
+          select 1L as previous
       - input: ref('int_resequencer__entries_positioned')
         format: sql
         rows: |

@@ -82,7 +82,7 @@ ruleset: &ruleset
     see: ordering-options#arrival-times-in-the-future, about: "The clock replaces an `arrived_at` that is further ahead of it."}
 
   start: {kind: integer, choices: [auto], default: 1, never_null: true, shared: true, tried: {}, see: ordering-options#start,
-    about: "The first number. If it is not set, a number 0 stops the run."}
+    about: "The first number. If it is not set, a number 0 stops the first run."}
   start_after: {kind: duration, shared: true, gives: [mode.start_after_us], untried: it starts a sequence regardless of the bake time,
     unset: the bake time, about: "How long `start: auto` waits before it chooses the first number."}
   step: {kind: integer, least: 1, default: 1, never_null: true, shared: true, untried: the stored numbers depend on it,

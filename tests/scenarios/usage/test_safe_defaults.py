@@ -51,12 +51,14 @@ def test_a_lagging_loader_a_late_commit_and_a_refresh_lose_nothing(project):
     assert verdicts(project) == {"a1": "released", "a3": "waiting_for_predecessor"}
     assert any("1 held message waits only for a newer arrival" in line for line in told)
 
-    load(project, 3, ("a", 2, 58))
-    project.run_again()
+    load(project, 3, ("a", 2, 58), ("z", 0, 58))
+    with project.captured_logs() as told:
+        project.run_again()
+    assert any("has the number 0" in line for line in told)
     load(project, 2, ("a", 4, 57))
     project.run_again()
     released = {f"a{number}": "released" for number in (1, 2, 3, 4)}
-    assert verdicts(project) == released
+    assert verdicts(project) == released | {"z0": "before_start"}
 
     project.query("delete from {s}.raw where load_id = 1")
     assert "lacks 2 rows that the lake has" in project.start_error(full_refresh=True)
