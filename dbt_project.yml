@@ -91,6 +91,8 @@ vars:
   resequencer__max_lag: null
   # What a full refresh does with stored rows that their input no longer has. Only a model of final verdicts can keep them.
   resequencer__expired_rows: null
+  # Whether a model of final verdicts or a state table goes on, although most rows of a load are bad.
+  resequencer__accept_bad_load: false
   # How many ranges of skipped numbers each sequence remembers.
   resequencer__max_skipped_ranges: 1000
   # The run fails if an expression raises an error on more records than this.

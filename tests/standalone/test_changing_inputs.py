@@ -99,7 +99,6 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
         excluded=merged_by("_row_key", merge_exclude_columns=["VERDICT"]) + ordered,
         partial=merged_by("id", merge_update_columns=["note"]) + call("latest_state", table, **STATE),
         null_key=merged_by("id") + call("latest_state", table, **STATE),
-        text_order=as_table + call("latest_state", table, key="id", order_by="string(n * 3)"),
         no_time=call("missing_numbers", table, number="n", arrived_at="load"),
         no_number=as_table + call("sequence_status", table, number="'INV-' || n"),
         odd_load=merged_by("id") + call("latest_state", table, **STATE, loaded_at="load / 2"),
@@ -109,22 +108,22 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     errors = user.errors("run")
     for model, said in {
         "ordered": 'The row: {"sequence":{"id":1},"number":1,',
-        "latest": "key column id is null",
         "tracked": "was built with other arguments",
         "pruned": "stores a key twice, which the config incremental_predicates can cause",
         "excluded": "stale values in verdict",
         "partial": "The config merge_update_columns",
         "null_key": "key column id is null",
         "no_time": "arrived_at, such as timestamp_millis(load)",
-        "text_order": "write cast(string(n * 3) as decimal(38,0))",
         "odd_load": "Its type is double",
         "other_unit": "must be a whole number, because",
     }.items():
         assert said in errors[model]
+    assert notes(user, "latest") == [(1, 4, "d")]
     assert len(errors["null_key"].splitlines()) < 12
     for said in (
         "no_number: No row of the input is valid",
         "no_load: No row has a load",
+        "latest: 1 row is left out. The key column id is null",
     ):
         assert said in "".join(user.log)
 

@@ -1,11 +1,11 @@
-"""A first build of debezium() as a view: its warnings, its errors and its data test."""
+"""The warnings, the errors and the data test of debezium()."""
 
 import json
 
 import pytest
 from tests.support.change_events import debezium, event
 from tests.support.manual import blocks, read
-from tests.support.user_project import call
+from tests.support.user_project import FILE_FORMAT, call
 
 ROW = {"id": 1, "total": "12.50", "seen": 1_772_359_200_001, "photo": "58d00b35"}
 WRONG = {"id": "int", "total": "numeric(12,2)", "seen": "timestamp", "photo": "bytea", "Line": "int"}
@@ -89,6 +89,27 @@ def test_a_first_mistake_is_loud(user):
         json.dumps({"sources": [{"name": user.schema, "tables": tables}]})
     )
     assert sorted(message[:5] for message in user.errors("test").values()) == ["Got 1", "Got 3"]
+
+
+@pytest.mark.parametrize("loaded_at", ["load", pytest.param(None, marks=pytest.mark.long(part="standalone"))])
+def test_a_drifting_column_stops_a_later_incremental_run(user, loaded_at):
+    def land(load, *rows):
+        return user.append(
+            "events", "value string, load int", [(event("u", load, **row), load) for row in rows]
+        )
+
+    columns = {"id": "int", "total": "numeric(12,2)"}
+    events = debezium(land(1, {"id": 1, "total": "A+g="}), "notes", "id", columns)
+    user.models(notes=call("latest_state", events, loaded_at=loaded_at, store=FILE_FORMAT))
+    user.dbt("run")
+    land(2, {"id": 1, "total": "611.59"})
+    assert "1 of 1. total cannot be read as numeric(12,2): 611.59." in user.refusal("run")
+    if not loaded_at:
+        land(3, {"id": 1, "sum": "A+g="})
+        assert "The column total is in no new event." in user.refusal("run")
+        land(4, {"id": 1, "total": "A+g="}, {"id": 2, "total": "A+g="}, {"id": 3, "total": "?"})
+        user.dbt("run")
+    assert user.rows("select string(total) from {s}.notes where id = 1") == [("10.00",)]
 
 
 def test_sixty_columns_fit_into_a_view(user):

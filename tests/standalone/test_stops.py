@@ -39,27 +39,51 @@ def test_a_call_with_two_meanings_stops_and_an_incremental_one_stores_nothing(us
     assert user.rows("select reason from {s}.from_one order by n") == [("before_start",), (None,)]
 
 
-def test_incremental_state_tables_stop_at_changes_that_they_cannot_order(user):
+def test_incremental_state_tables_order_text_and_stop_at_changes_that_they_cannot_order(user):
     def land(table, *rows):
         return user.replace(table, "id int, lsn string, op string", rows)
 
     cte = f"with own as (table {user.schema}.deletes) "
+    stored = {"truncated_when": "op = 'T'", "store": FILE_FORMAT}
     user.models(
-        numbers=call("latest_state", land("texts", (1, "9", "I")), **STATE, store=FILE_FORMAT),
-        padded=call("state_history", land("zeros", (1, "009", "I")), **STATE, store=FILE_FORMAT),
+        numbers=call("latest_state", land("texts", (None, "999", "T")), **STATE, **stored),
+        unsure=call("latest_state", land("words", (1, "0/FFFFFF8", "I")), **STATE),
         deleted=call("latest_state", land("deletes", (1, "1", "I")), **STATE),
         deleted_in_cte=cte + call("latest_state", "'own'", **STATE, store=FILE_FORMAT),
     )
-    user.dbt("run")
-    # No single load has numbers of two lengths.
-    land("texts", (1, "10", "U"))
-    land("zeros", (1, "10", "U"))
+    assert_stopped(user, {"unsure": "The text in lsn has no sure order"})
+    (user.root / "models/unsure.sql").unlink()
+
+    # The empty model has remembered the truncate.
+    land("texts", (1, "998", "I"), (2, "1000", "I"), (2, "0999", "U"))
     land("deletes", (1, None, "D"))
-    assert_stopped(
-        user,
-        {"numbers": "lsn is text, so 9 counts as newer than 10"}
-        | dict.fromkeys(["deleted", "deleted_in_cte"], "A delete has no value in lsn"),
-    )
+    assert_stopped(user, dict.fromkeys(["deleted", "deleted_in_cte"], "A delete has no value in lsn"))
+    assert user.rows("select id, op, is_deleted from {s}.numbers order by id") == [
+        (1, None, True),
+        (2, "I", False),
+    ]
+
+    land("texts", (2, "10000", "U"), (2, "later", "U"), *[(None, "10001", "I")] * 10)
+    assert "Most rows of a load are bad: 11 of 12" in user.refusal("run", "--select", "numbers")
+    user.dbt("run", "--select", "numbers", "--vars", "{resequencer__accept_bad_load: true}")
+    assert "11 rows are left out" in user.log[0]
+    assert user.rows("select lsn from {s}.numbers where id = 2") == [("10000",)]
+
+
+def test_text_has_the_order_of_a_sort_key(user):
+    rising = [
+        ["-10", "-9.5", "-9", "0", "0.25", "0.5", "09", "1e1", "10.000000001", "9" * 40, "1" + "0" * 55],
+        [
+            "1969-12-31T23:59:59Z", "2026-10-25T02:40:00+02:00", "2026-10-25T02:10:00+01:00", "2026-10-25T12:00:00Z",
+            "2026-10-25T12:00:00.000000001Z", "2026-10-25 12:00:00.5", "2026-10-25T12:00:00.52Z",
+        ],
+    ]  # fmt: skip
+    rows = [(id_, place, text) for id_, texts in enumerate(rising) for place, text in enumerate(texts)]
+    user.append("changes", "id int, place int, text string", rows)
+    (query,) = user.compiled(call("state_history", "'own'", key="id", order_by=["id", "text"]))
+    assert len(query) < 32_700
+    found = user.rows(f"with own as (table {{s}}.changes) select id, version_number - 1, text from ({query})")
+    assert sorted(found) == rows
 
 
 @pytest.mark.long(part="standalone")

@@ -7,7 +7,7 @@ from tests.stored.models import TYPICAL_INPUTS, typical_models
 
 PINNED = Path(__file__).with_name("stored_by_0_6.jsonl")
 STORED = "_checksum, _definition, _remembered, _last_run, _last_load"
-LATER_KEYS = {"order_types"}
+LATER_KEYS = {"order_types", "text_kinds"}
 
 
 def of_release_0_6(row):

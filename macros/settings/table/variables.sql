@@ -62,6 +62,8 @@ settings:
     about: "How far the clock `newest` may be behind the current time."}
   resequencer__expired_rows: {kind: choice, choices: [drop, keep], one_run: true, gives: [], unset: the refresh stops,
     about: "What a full refresh does with stored rows that their input no longer has. Only a model of final verdicts can keep them."}
+  resequencer__accept_bad_load: {kind: boolean, default: false, one_run: true, gives: [],
+    about: "Whether a model of final verdicts or a state table goes on, although most rows of a load are bad."}
   resequencer__max_skipped_ranges: {kind: integer, least: 1, default: 1000,
     about: "How many ranges of skipped numbers each sequence remembers."}
   resequencer__max_undecodable: {kind: integer, least: 0, default: 1000, see: inputs#bad-records,

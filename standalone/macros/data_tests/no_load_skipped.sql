@@ -7,13 +7,17 @@
 {%- do resequencer.refuse_secrets(debezium) %}
 {#- While dbt parses a test, it lacks the macros that a feed refers to. #}
 {%- if not execute %}{% do return('') %}{% endif %}
-{%- set is_history = flags.WHICH in ['test', 'build'] and 'version_number' in resequencer.types_of_columns(model) %}
+{%- set types = resequencer.types_of_columns(model) if flags.WHICH in ['test', 'build'] else {} %}
+{%- set is_history = 'version_number' in types %}
 {%- set relation = resequencer.debezium(input, **debezium) if debezium else input %}
 {%- set chosen = columns or resequencer.list_argument('key', key or (debezium or {}).get('key')) | map('trim', '`') | list %}
 {%- set feed = resequencer.feed_of(relation, resequencer.state_arguments(
     is_history, chosen, none, false, key, order_by, none, truncated_when, true, loaded_at, none
 )) %}
 {%- set spec = resequencer.spec_of_feed(feed) %}
+{%- set runs = resequencer.stored_state_runs(spec, model, types) | selectattr('order_types') | list %}
+{%- set feed = dict(resequencer.with_text_order(feed, runs, model), bad_rows='leave_out') %}
+{%- set previous_run = resequencer.previous_state_run(spec, feed, resequencer.stored_state(spec, feed)) %}
 {%- set keys = resequencer.version_keys() %}
 {%- set stored = resequencer.fields_of_stored(keys, 'one') %}
 {%- set example = resequencer.with_stored_keys(keys, {'sort_key': 'sort_key', 'origin': 'origin'}) %}
@@ -21,8 +25,9 @@
 with passed_changes as (
 
     select row_key, sort_key, origin, load
-    from ({{ resequencer.unread_changes(spec, feed, resequencer.previous_state_run(spec, feed)) }})
-    where not is_truncate and load < (select max(_last_load) from {{ model }})
+    from ({{ resequencer.unread_changes(spec, feed, previous_run) }})
+    where not is_truncate{% for name in spec.key %} and row_key.{{ resequencer.quoted_name(name) }} is not null{% endfor %}
+        and load < (select max(_last_load) from {{ model }})
 
 ),
 
@@ -30,7 +35,7 @@ stored_keys as (
 
     select
         {{ resequencer.struct_of(resequencer.named_columns(spec.key)) }} as stored_key,
-        '[' || array_join(collect_list(_remembered), ',') || ']' as remembered
+        '[' || array_join(collect_list({{ resequencer.with_sortable_texts('_remembered', feed, runs) }}), ',') || ']' as remembered
     from {{ model }}
     group by 1
 

@@ -106,7 +106,7 @@
                 {{ (decimals | length < 5) | lower }}, _text, {{ resequencer._with_marked_numbers('_text', decimals) }})
         ) as _event,
         _load_value,
-        _order
+        {{ events.sortable_key or '_given' }} as _order
     from (
         select
             if(typeof({{ events.value }}) like 'struct%', to_json(
@@ -114,7 +114,7 @@
                 map('ignoreNullFields', 'false', 'timestampFormat', "yyyy-MM-dd'T'HH:mm:ss.SSSSSSX", 'timeZone', 'UTC')
             ), string({{ events.value }})) as _text,
             {{ loaded_at or 'null' }} as _load_value,
-            {{ resequencer.numbered_parts(events.order_by) }} as _order
+            {{ resequencer.numbered_parts(events.order_by) }} as _given
         from {{ rows }}
     )
     where {{ resequencer.may_be_of_table('_text', events.tables) }}
@@ -154,7 +154,7 @@
             then 'A change event has no readable envelope. Fix: correct the arguments value and key, or filter it out of the input.'
         when _log is not null or _op = 'r' then null
         {%- if events.order_by %}
-        else 'A change event has no readable position, because order_by is null.'
+        else 'A change event has no readable position, because order_by is null, or text without a sure order.'
         {%- else %}
         when flat is null then 'A change event has no readable position in the log. Fix: pass order_by, such as the offset in Kafka.'
         else 'A flattened event has no readable envelope or position.'

@@ -33,11 +33,13 @@
         'unread_rows': resequencer._unread_events,
         'follows_all_loads': events.follow_all_loads,
         'identity': resequencer._identity_of_events,
+        'any_change': resequencer._any_change_event,
 
         'sort_key': resequencer.stored_event_order('_dbz_position', '_dbz_operation_rank', '_dbz_row', '_dbz_detail'),
         'origin': resequencer.stored_origin('_dbz_emitted_us', '_dbz_log', 'array(_dbz_table)'),
         'loaded_at': arguments.loaded_at and '_dbz_load_value',
         'first_order': none,
+        'faults': resequencer.faults_of_event(events, columns.values() | map('trim', '`') | list, arguments.deleted_when is not none),
         'checksum': '_dbz_event_hash',
         'diagnostics': resequencer.debezium_diagnostics(events),
         'scope': '_dbz_table',
@@ -71,16 +73,20 @@
     {%- do return([]) -%}
 {%- endmacro %}
 
+{% macro _any_change_event(spec, feed) -%}
+    select 1 from ({{ resequencer.debezium_envelopes(feed.relation, feed.events) }}) where not _op <=> 't'
+{%- endmacro %}
+
 {% macro _unread_events(feed, previous_run) -%}
     {#- The table's unread events, with the declared columns. -#}
-    {%- set events = feed.events -%}
+    {%- set events = dict(feed.events, sortable_key=feed.sortable_key) -%}
     {%- set unread = feed.relation ~ ' where ' ~ previous_run.unread_filter -%}
     {%- set envelopes = resequencer.lateral_before_spark_4(resequencer.debezium_envelopes(unread, events, feed.arguments.loaded_at)) -%}
     {%- set needed = resequencer._needed_events(envelopes, events, feed.needs_all_events) -%}
     {{ resequencer.lateral_subquery(resequencer.decoded_events('(' ~ needed ~ ')', events, [
         'event_hash', 'load_value', 'op', 'fields', 'table', 'log', 'position', 'row', 'detail', 'operation_rank', 'emitted_us',
         'changed_at', 'unchanged', 'names', 'sent',
-    ])) }}
+    ] + (['lacks_deletes'] if feed.bad_rows else []))) }}
 {%- endmacro %}
 
 {% macro _needed_events(envelopes, events, needs_all) -%}

@@ -1,6 +1,5 @@
 {% macro check_debezium_input(spec, feed, previous_run) -%}
     {%- if resequencer.can_check_input(feed.relation, [feed.events.value] + feed.events.order_by) -%}
-        {%- do resequencer.check_changes(feed.relation ~ ' where true', {}, feed.events.order_by) -%}
         {%- do resequencer._check_sample(feed.events, feed.has_own_deletes) -%}
     {%- endif -%}
 {%- endmacro %}

@@ -72,6 +72,28 @@
     {%- do return({'absent_columns': 'array_except(_dbz_names, map_keys(_dbz_fields))', 'read_error': read_error}) -%}
 {%- endmacro %}
 
+{% macro faults_of_event(events, chosen, has_own_deletes) -%}
+    {#- SQL for an array of sentences on the `chosen` columns. A sentence that has a colon is about a value, which follows it. -#}
+    {%- set faults = [] -%}
+    {%- for column in events.columns if column.name in chosen -%}
+        {%- set name, value = resequencer.sql_text(column.name), resequencer.quoted_name(column.name) -%}
+        {%- set said = resequencer.sql_text(column.name ~ ' cannot be read as ' ~ events.types[column.name] ~ ': ') -%}
+        {%- set fault -%}
+            case
+                when not map_contains_key(_dbz_fields, {{ name }}) then 'The column ' || {{ name }} || ' is in no new event.'
+                when {{ value }} is null
+                {%- if column.kind == 'timestamp' and not column.is_array %}
+                    or unix_micros({{ value }}) between 1 and {{ resequencer.microseconds_of_duration('120d') }}
+                    and unix_micros({{ value }}) % 1000000 <> 0
+                {%- endif %} then {{ said }} || left(rtrim(_dbz_sent[{{ name }}]), 40) || '.'
+            end
+        {%- endset -%}
+        {%- do faults.append(fault) -%}
+    {%- endfor -%}
+    {%- do faults.append("if(_dbz_lacks_deletes, 'The flattened events carry no deletes.', null)") if not has_own_deletes -%}
+    filter(array({{ (faults + ['string(null)']) | join(', ') }}), _fault -> _fault is not null)
+{%- endmacro %}
+
 {% macro placeholder_flags(events) -%}
     {#- SQL for an array with a flag for each column of `events.large`: whether PostgreSQL has left out its unchanged value. -#}
     transform(

@@ -27,6 +27,11 @@
     {%- endfor -%}
 {%- endmacro %}
 
+{% macro omitted_columns() -%}
+    {#- The names that the selects around the macro have after `except`. -#}
+    {%- do return(resequencer._selects_around_call() | map(attribute='omitted') | sum(start=[])) -%}
+{%- endmacro %}
+
 {% macro _refuse_select(fault, other_fix='') -%}
     {%- do exceptions.raise_compiler_error(
         model.name ~ " must store all of the macro's rows and columns unchanged, because the next run reads them back."

@@ -3,6 +3,11 @@
     {%- do return(execute and flags.WHICH in ['run', 'build'] and model.resource_type == 'model') -%}
 {%- endmacro %}
 
+{% macro is_first_build() -%}
+    {#- Whether this run creates the model anew. Such a run checks the call, and a later one only its rows. -#}
+    {%- do return(not resequencer.is_building() or should_full_refresh() or load_relation(this) is none) -%}
+{%- endmacro %}
+
 {% macro has_pre_hook() -%}
     {#- dbt runs a pre-hook after it has compiled the model. So the input may then have rows that no macro has seen. -#}
     {%- do return(resequencer.hooks_before_model() | length > 0) -%}

@@ -13,13 +13,13 @@
         {%- do parts.append({
             'sql': sql if key == rule.number else key if loop.length == 1 else key ~ '.part_' ~ loop.index,
             'type': rule.types.get(sql),
-            'is_text': loop.index in (rule.text_parts or []) or resequencer._is_binary(sql, rule.types.get(sql)),
+            'is_text': loop.index in (rule.text_parts or []) or resequencer.is_binary_key(sql, rule.types.get(sql)),
         }) -%}
     {%- endfor -%}
     {%- do return(parts) -%}
 {%- endmacro %}
 
-{% macro _is_binary(sql, type) -%}
+{% macro is_binary_key(sql, type) -%}
     {%- set is_cast = modules.re.fullmatch('(?is)(binary\\s*[(].*|cast\\s*[(].* as binary\\s*)[)]', sql | trim) is not none -%}
     {%- do return(type == 'binary' or is_cast) -%}
 {%- endmacro %}

@@ -28,7 +28,9 @@
     {%- else -%}
         {%- set feed = resequencer.feed_of(relation, arguments) -%}
         {%- do resequencer.configure_store(store, feed.arguments.key + version) -%}
-        {%- do config(post_hook=['{{ resequencer.drop_copy_of_model() }}']) if resequencer.is_parsing_model() -%}
+        {%- set hooks = ['{{ resequencer.drop_copy_of_model() }}'] -%}
+        {%- do hooks.append('{{ resequencer.note_truncates() }}') if feed.arguments.truncated_when -%}
+        {%- do config(post_hook=hooks) if resequencer.is_parsing_model() -%}
         {%- do resequencer.refuse_whole_rebuilds('key') if (store or arguments.loaded_at) and not resequencer.is_incremental_model() -%}
         {{- resequencer._state_of_feed(feed) -}}
     {%- endif -%}
@@ -37,12 +39,17 @@
 {% macro _state_of_feed(feed) -%}
     {#- Every check comes before the first write. state_query.sql has the query. -#}
     {%- set spec = resequencer.spec_of_feed(feed) -%}
-    {%- set previous_run = resequencer.previous_state_run(spec, feed) -%}
+    {%- set stored = resequencer.stored_state(spec, feed) -%}
+    {%- set feed = resequencer.with_text_order(feed, stored.runs, this) -%}
+    {%- do resequencer.allow_deep_query() if feed.sortable_key -%}
+    {%- set previous_run = resequencer.previous_state_run(spec, feed, stored) -%}
     {%- set schema = resequencer.check_state_schema(spec, feed, previous_run) -%}
+    {%- set feed = dict(feed, bad_rows=resequencer.treatment_of_bad_rows(spec, feed, previous_run)) -%}
     {%- do feed.check_input(spec, feed, previous_run) -%}
     {%- set feed, previous_run = resequencer.migrate_state_format_1(spec, feed, previous_run, schema) -%}
     {%- set guard = resequencer.check_refresh_of_state(spec, feed, previous_run) -%}
     {%- set query = resequencer.state_query(spec, feed, previous_run, schema, guard) -%}
+    {{- resequencer.note_on_truncates(spec, feed, previous_run) -}}
     {{- resequencer.fitted_into_view(query, [feed.relation | string, feed.hashed, spec.columns, spec.loaded_at] | join(' ')) -}}
 {%- endmacro %}
 

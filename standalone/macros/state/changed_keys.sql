@@ -16,7 +16,8 @@
                 {{ resequencer.change_checksum(spec, feed) }} as checksum,
                 is_truncate,
                 {{ resequencer.is_new_truncate(spec, previous_run) }} as is_new_truncate,
-                struct({{ resequencer.version_facts() | join(', ') }}, is_deleted, payload, diagnostics, load_type) as change,
+                struct({{ resequencer.version_facts() | join(', ') }}, is_deleted, payload, diagnostics, load_type
+                    {{- ', faults' if feed.bad_rows == 'check_in_query' and feed.faults }}) as change,
                 null as stored
             from _changes
             union all

@@ -117,6 +117,7 @@
         'input_config_hash': resequencer.input_config_hash(spec, feed),
         'order_types': 'cast(array(' ~ order_types | join(', ') ~ ') as array<string>)',
     } -%}
+    {%- do last_run.update({'text_kinds': 'array(' ~ resequencer.text_literals(feed.text_kinds.values()) ~ ')'}) if feed.has_text -%}
     {%- if spec.truncated_when -%}
         {%- do last_run.update({'truncates': 'if(is_current, ' ~ resequencer.truncates_as_json('truncates') ~ ', null)'}) -%}
     {%- endif -%}
@@ -140,10 +141,8 @@
     {%- for name, type in resequencer.unused_columns().items() if '_oldest' in previous_run.types %}
     {{ type }}(null) as {{ name }},
     {%- endfor %}
-    case
-        {{ resequencer._stop_before_damage(spec) }}
-        else extra.key_summary.checksum
-    end as _checksum,
+    {%- set stops = resequencer._stop_before_damage(spec) %}
+    {{ 'case' ~ stops ~ '\n    else extra.key_summary.checksum end' if stops else 'extra.key_summary.checksum' }} as _checksum,
     {{ resequencer.definition_hashes(feed) | last }} as _definition,
     '[' || array_join(memory, ',') || ']' as _remembered,
     to_json({{ resequencer.with_stored_keys(resequencer.last_run_keys(), last_run) }}) as _last_run,
@@ -151,13 +150,10 @@
 {%- endmacro %}
 
 {% macro _stop_before_damage(spec) -%}
-    {%- for name in spec.key %}
+    {%- for name in spec.key if not spec.columns %}
     {%- set column = resequencer.quoted_name(name) %}
-    when row_key.{{ column }} is null then raise_error({{ resequencer.sql_text(resequencer.null_key_error(name)) }})
-    {%- if not spec.columns %}
     when state.{{ column }} <> row_key.{{ column }}
         then raise_error('A key is text, but not UTF-8. Fix: give the argument columns, because the input is no table or view.')
-    {%- endif %}
     {%- endfor %}
     {%- if spec.is_history %}
     when is_current and version_number < extra.key_summary.stored_version_count then raise_error({{ resequencer.sql_text(

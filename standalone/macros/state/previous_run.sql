@@ -1,4 +1,15 @@
-{% macro previous_state_run(spec, feed) -%}
+{% macro stored_state(spec, feed) -%}
+    {#- The entries `exists`, `types` and `runs` of previous_state_run. -#}
+    {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
+    {%- set types = resequencer.types_of_own_table('_definition') if exists else {} -%}
+    {%- set runs = resequencer.stored_state_runs(spec, this, types) -%}
+    {%- if runs | map(attribute='definition') | reject('none') | reject('in', resequencer.definition_hashes(feed)) | list -%}
+        {%- do exceptions.raise_compiler_error(resequencer.changed_arguments_error()) -%}
+    {%- endif -%}
+    {%- do return({'exists': exists, 'types': types, 'runs': runs}) -%}
+{%- endmacro %}
+
+{% macro previous_state_run(spec, feed, stored) -%}
     {#-
         The `previous_run`: the facts about an incremental model that its next query needs as constants.
           is_incremental   whether the result has the columns for the next run. That is also true in a first run
@@ -6,24 +17,19 @@
           types            its columns as {name: type}
           key_count        its number of keys
           lowest_bucket    the lowest bucket of its keys, if the run needs that
-          truncates        its truncates, as JSON arrays
+          truncates        SQL for its truncates, as a JSON array of arrays
           order_types      the types of its order values
           cursor           see state_cursor
           unread_filter    the condition for the input rows that this run reads
           ignores_load     whether rows that differ only in the column loaded_at are equal
           ignored_columns  the columns that this leaves out of a comparison
-          runs             see _stored_runs
+          runs             see stored_state_runs
         Only a migration changes these:
           rows                   the relation with the stored rows
           rewrites_all           whether the run writes every key
           has_applied_truncates  whether the stored rows already show the truncates that this run reads
     -#}
-    {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
-    {%- set types = resequencer.types_of_own_table('_definition') if exists else {} -%}
-    {%- set runs = resequencer._stored_runs(spec, feed, types) -%}
-    {%- if runs | map(attribute='definition') | reject('none') | reject('in', resequencer.definition_hashes(feed)) | list -%}
-        {%- do exceptions.raise_compiler_error(resequencer.changed_arguments_error()) -%}
-    {%- endif -%}
+    {%- set exists, types, runs = stored.exists, stored.types, stored.runs -%}
 
     {#- A run with other arguments has read other values, so its cursor does not count. -#}
     {%- set equal_runs = runs | selectattr('input_config_hash', 'eq', resequencer.input_config_hash(spec, feed)) | list -%}
@@ -36,6 +42,9 @@
     {#- The tied versions of a history may differ only in their load time, and a merge cannot make them one. -#}
     {%- set has_such_ties = spec.is_history and runs | selectattr('has_ties') | rejectattr('ignores_load') | list -%}
     {%- set ignores_load = spec.loaded_at is not none and not has_such_ties -%}
+    {%- set truncates = runs | map(attribute='truncates') | select | unique(case_sensitive=true) | list if runs
+        else resequencer.noted_truncates() if exists and spec.truncated_when else [] -%}
+    {%- set json = resequencer.sql_text('[' ~ truncates | join(',') ~ ']') -%}
 
     {%- do return({
         'is_incremental': resequencer.is_incremental_model() or resequencer.is_incremental_run(),
@@ -43,7 +52,7 @@
         'types': types,
         'key_count': runs | sum(attribute='key_count'),
         'lowest_bucket': lowest.lowest_bucket if lowest else none,
-        'truncates': runs | map(attribute='truncates') | select | unique(case_sensitive=true) | list,
+        'truncates': resequencer.with_sortable_texts(json, feed, runs) if truncates else json,
         'order_types': resequencer._stored_order_types(runs, resequencer.order_values(spec, feed), types),
         'cursor': cursor,
         'unread_filter': 'false' if exists and resequencer.is_partial_run() else cursor.unread_filter,
@@ -62,7 +71,7 @@
     ) -%}
 {%- endmacro %}
 
-{% macro _stored_runs(spec, feed, types) -%}
+{% macro stored_state_runs(spec, table, types) -%}
     {#- One entry per value of `_last_run`. It has the last_run_keys, and facts about the rows with that value. -#}
     {%- if not types -%}{%- do return([]) -%}{%- endif -%}
     {%- set query -%}
@@ -79,7 +88,7 @@
             {%- endif %}
             {% if spec.is_history %}count_if(is_current){% else %}count(*){% endif %} as key_count
         ), map('ignoreNullFields', 'false'))
-        from {{ this }}
+        from {{ table }}
         group by string({{ resequencer.stored_column('_last_run', types) }}), int({{ resequencer.stored_column('_definition', types) }})
     {%- endset -%}
     {%- set runs = [] -%}

@@ -15,7 +15,8 @@
             {%- do remembered.update({name: 'last(' ~ remembered[name] ~ ', true) over backwards'}) -%}
         {%- endfor -%}
     {%- endif -%}
-    {%- set versions = resequencer.from_exact_json('stored.remembered', 'array(' ~ resequencer.with_stored_keys(keys, example) ~ ')') -%}
+    {%- set json = resequencer.with_sortable_texts('stored.remembered', feed, previous_run.runs) -%}
+    {%- set versions = resequencer.from_exact_json(json, 'array(' ~ resequencer.with_stored_keys(keys, example) ~ ')') -%}
 
     {%- set unpacked %}
         -- One row per change, and per remembered version. `one` is null for a change. A stored row lends its values to its versions.

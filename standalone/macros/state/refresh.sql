@@ -44,7 +44,8 @@
                 from ({{ resequencer.unread_changes(spec, dict(feed, needs_all_events=true), previous_run) }})
                 where not is_truncate
                 union all
-                select 1, array({{ stored_key | join(', ') }}), coalesce({{ resequencer.stored_column('_remembered', types) }}, '[{}]')
+                {%- set remembered = 'coalesce(' ~ resequencer.stored_column('_remembered', types) ~ ", '[{}]')" %}
+                select 1, array({{ stored_key | join(', ') }}), {{ resequencer.with_sortable_texts(remembered, feed, [{}]) }}
                 from {{ stored }}
             )
             -- A key that a truncate has ended remembers its last version twice.

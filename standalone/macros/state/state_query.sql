@@ -52,6 +52,15 @@
     ),
     {%- endif %}
 
+    {% if feed.bad_rows == 'check_in_query' -%}
+    _bad_loads as (
+
+        -- The run stops if most of its new changes are bad.
+        {{ resequencer.bad_loads_of_state(spec, feed, previous_run) }}
+
+    ),
+
+    {% endif -%}
     _distinct_versions as (
 
         -- Equal changes of a key become one version. The feed then settles the order of each key's versions.
@@ -65,7 +74,7 @@
         select * from {{ resequencer.lateral_before_spark_4(resequencer.states_of_versions(
             '_distinct_versions', spec.truncated_when and '_truncates', spec,
             is_ended=resequencer.is_ended_by_truncate(feed), has_unreliable_times=feed.has_unreliable_times,
-            passes_truncates='bucket <= last_bucket', stops=resequencer.stop_at_text_order(feed)
+            passes_truncates='bucket <= last_bucket'
         )) }}
 
     ){{ ', _result as (' if guard }}
@@ -91,6 +100,9 @@
     from ({{ resequencer.states_with_memory(spec, feed) }})
     {%- else %}
     from _states
+    {%- endif %}
+    {%- if feed.bad_rows == 'check_in_query' %}
+    {{ resequencer.join_of_bad_loads('bucket') }}
     {%- endif %}
     where true
         {%- if not spec.is_history %} and is_current{% endif %}

@@ -1,6 +1,5 @@
 {% macro states_of_versions(
-    versions, truncates, spec, order='sort_key', is_ended='one.sort_key > sort_key', has_unreliable_times=false, passes_truncates='false',
-    stops=''
+    versions, truncates, spec, order='sort_key', is_ended='one.sort_key > sort_key', has_unreliable_times=false, passes_truncates='false'
 ) -%}
     {#-
         The state of each key as of each version, with its period. A ruleset's state tables use this, too.
@@ -14,7 +13,6 @@
         `truncates` is none, or names a CTE of one row. Its array `truncates` has the sort_key and valid_from of each truncate.
         `is_ended` is SQL for whether the truncate `one` ends a version.
         `passes_truncates` is SQL for whether a key's newest state gets that array.
-        `stops` has branches of a `case` that raise an error.
         The steps are blocks, because lateral_subquery allows no CTE.
     -#}
     {%- set in_order -%}
@@ -26,8 +24,7 @@
         select
             bucket, row_key, sort_key, tie, payload, is_deleted, clears, valid_from, extra,
             lead(sort_key) over in_order as next_sort_key,
-            {%- set is_tied = '(lag(sort_key) over in_order = sort_key or lead(sort_key) over in_order = sort_key) is true' %}
-            {{ 'case' ~ stops ~ '\n                else ' ~ is_tied ~ '\n            end' if stops else is_tied }} as is_tied
+            (lag(sort_key) over in_order = sort_key or lead(sort_key) over in_order = sort_key) is true as is_tied
         from {{ versions }}
         window in_order as (partition by bucket, row_key order by {{ order }}, tie)
     {%- endset %}

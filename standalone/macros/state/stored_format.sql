@@ -50,7 +50,7 @@
     {#- The keys of `_last_run`, which is a JSON object. previous_state_run describes the values. -#}
     {%- do return({
         'truncates': 'truncates', 'load_type': 'load_type', 'ignores_load': 'ignores_load', 'input_config_hash': 'reading',
-        'order_types': 'order_types', 'digest': 'digest',
+        'order_types': 'order_types', 'digest': 'digest', 'text_kinds': 'text_kinds',
     }) -%}
 {%- endmacro %}
 
@@ -139,7 +139,8 @@
 {% macro input_config_hash(spec, feed) -%}
     {#- A hash of the other arguments. If it changes, the whole input is read again. -#}
     {%- do return(resequencer.definition_hash(
-        feed.relation | string, resequencer._hash_of_reading(spec, feed), spec.loaded_at, config.get('on_schema_change') or 'ignore'
+        feed.relation | string, resequencer._hash_of_reading(spec, feed), spec.loaded_at, config.get('on_schema_change') or 'ignore',
+        *(['text'] if feed.is_reordered else [])
     )) -%}
 {%- endmacro %}
 

@@ -104,7 +104,7 @@
     {%- set keys, of_example = resequencer.truncate_keys(), {} -%}
     {%- for name in keys -%}{%- do of_example.update({name: example ~ '.' ~ name}) -%}{%- endfor -%}
     {%- set lists = resequencer.from_exact_json(
-        resequencer.sql_text('[' ~ previous_run.truncates | join(',') ~ ']'),
+        previous_run.truncates,
         'array(array(' ~ resequencer.with_stored_keys(keys, of_example) ~ '))'
     ) -%}
     transform(flatten({{ lists }}), stored -> {{ resequencer.struct_of(resequencer.fields_of_stored(keys, 'stored')) }})

@@ -5,6 +5,7 @@
       repair   [run, id, command]: judge_again has taken rows back, and the runs up to this one now have this id.
                So a consumer without the same note no longer matches the table that it reads.
                While the model's own rows change, its note has a fourth number: the id of its previous repair
+    A state table has the notes `truncates` (state/noted_truncates.sql) and `accepted` (state/bad_rows.sql).
 -#}
 
 {% macro properties_of_table(table) -%}

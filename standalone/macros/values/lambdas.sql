@@ -1,5 +1,9 @@
 {% macro with_value(name, value, result) -%}
     {#- SQL for `result` with `name` bound to `value`. The value is computed once, however often the result uses it. -#}
+    {#- Spark refuses a subquery within a function that has a lambda. -#}
+    {%- if modules.re.search('(?i)[(]\\s*(select|with)\\b', value) -%}
+        {%- do return('(' ~ modules.re.split('(?<![\\w.])' ~ name ~ '\\b', result) | join('(' ~ value ~ ')') ~ ')') -%}
+    {%- endif -%}
     {%- do return('transform(array(' ~ value ~ '), ' ~ name ~ ' -> ' ~ result ~ ')[0]') -%}
 {%- endmacro %}
 

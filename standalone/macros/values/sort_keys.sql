@@ -1,6 +1,7 @@
 {#-
     A sort key has one or more parts. A `part` is a dictionary with its `sql`, its `type` or none, and whether it `is_text`.
     Any other part is a number or a time. That has a whole value, which counts microseconds for a time, and perhaps a fraction.
+    Text that `is_number` is never read as a time.
 -#}
 
 {% macro sort_value(parts, first_whole=none) -%}
@@ -9,7 +10,7 @@
     {%- set fields = [] -%}
     {%- for part in parts -%}
         {%- do fields.append(((loop.first and first_whole) or resequencer.sort_number(part)) ~ ' as whole_' ~ loop.index) -%}
-        {%- set rest = 'binary(string(' ~ part.sql ~ '))' if part.is_text else resequencer._sort_fraction(part.sql, part.type) -%}
+        {%- set rest = 'binary(string(' ~ part.sql ~ '))' if part.is_text else resequencer.sort_fraction(part) -%}
         {%- do fields.append(rest ~ ' as rest_' ~ loop.index) if rest -%}
     {%- endfor -%}
     {%- do return('struct(' ~ fields | join(', ') ~ ')') -%}
@@ -29,7 +30,7 @@
         {%- set whole = floor if modules.re.match('decimal|float|double', type or '') else 'coalesce(' ~ whole ~ ', ' ~ floor ~ ')' -%}
     {%- endif -%}
     {%- set below_highest = 'nullif(' ~ whole ~ ', 9223372036854775807)' -%}
-    {%- set is_time = resequencer.is_time_key(sql, type) -%}
+    {%- set is_time = resequencer.is_time_part(part) -%}
     {%- do return({
         'true': time,
         'false': whole if modules.re.fullmatch('(tiny|small)?int', type or '') else below_highest,
@@ -40,10 +41,11 @@
     {%- do return(not modules.re.fullmatch(resequencer.whole_number_types() ~ '|timestamp(_ntz)?|date', type or '')) -%}
 {%- endmacro %}
 
-{% macro _sort_fraction(sql, type) -%}
+{% macro sort_fraction(part) -%}
     {#- What a number or a time has beyond its whole value, or none if its type has nothing. -#}
+    {%- set sql, type = part.sql, part.type -%}
     {%- if not resequencer._may_have_fraction(type) -%}{%- do return(none) -%}{%- endif -%}
-    {%- set is_time, of_number = resequencer.is_time_key(sql, type), 'pmod(' ~ resequencer._sort_decimal(sql, type) ~ ', 1)' -%}
+    {%- set is_time, of_number = resequencer.is_time_part(part), 'pmod(' ~ resequencer._sort_decimal(sql, type) ~ ', 1)' -%}
     {%- set digits = 'regexp_extract(' ~ resequencer.text_of(sql, type) ~ ", '[.,][0-9]{6}([0-9]{1,17})', 1)" -%}
     {%- set of_time = "try_cast('0.' || " ~ digits ~ " || '0' as decimal(18, 18))" -%}
     cast(nvl({{ of_number if is_time == 'false' else 'if(' ~ is_time ~ ', ' ~ of_time ~ ', ' ~ of_number ~ ')' }}, 0) as decimal(18, 18))
@@ -60,6 +62,10 @@
         '.+': of_text,
         '': 'if(typeof(' ~ sql ~ ") rlike '^(decimal|float|double)', " ~ of_number ~ ', ' ~ of_text ~ ')',
     })) -%}
+{%- endmacro %}
+
+{% macro is_time_part(part) -%}
+    {%- do return('false' if part.is_number else resequencer.is_time_key(part.sql, part.type)) -%}
 {%- endmacro %}
 
 {% macro is_time_key(sql, type=none) -%}
