@@ -129,7 +129,7 @@ def test_incremental_runs_notice_a_late_commit_and_a_row_that_the_model_has_lost
 
 
 @pytest.mark.parametrize("has_cte", [False, pytest.param(True, marks=pytest.mark.long(part="standalone"))])
-def test_incremental_models_stop_if_a_row_of_a_split_load_may_be_new_or_edited(user, has_cte):
+def test_incremental_models_take_the_rest_of_a_split_load_for_new_rows(user, has_cte):
     def run(*rows):
         user.replace("landed", "second int, body string", rows)
         return user.errors("run")
@@ -144,10 +144,7 @@ def test_incremental_models_stop_if_a_row_of_a_split_load_may_be_new_or_edited(u
         numbered=call("resequence", "ref('events')", number="second", **arguments),
     )
     assert run((1, "a"), (2, "b")) == {}
-    errors = run((2, "c"))
-    assert {name: "a new row or an edited one" in error for name, error in errors.items()} == {
-        "by_time": True
-    }
+    assert run((2, "c")) == {}
     assert run((2, "b"), (2, "c"), (3, "d")) == {}
     for name in ("by_time", "numbered"):
         assert user.rows(f"select body from {{s}}.{name} order by 1") == [(one,) for one in "abcd"]
@@ -181,12 +178,11 @@ def test_the_incremental_clock_follows_the_data_but_no_time_from_the_future(user
         "update {s}.newest set at = at - interval 61 minutes, _arrived_us = _arrived_us - 61 * 60e6 where id = 2"
     )
     user.dbt("run", "--select", "newest")
-    assert "2 pending rows wait only for a newer arrival" in user.counts[1]
-    assert "in the future does not move it" in user.counts[1]
+    assert "1 pending row waits only for a newer arrival" in user.counts[1]
     user.rows("insert into {s}.events values (1, 5, now() - interval 175 minutes, 1)")
     user.dbt("run", "--select", "newest")
     assert reasons("newest") == [
-        (1, 1, "released"), (1, 3, "waiting_for_predecessor"), (1, 5, "waiting_for_predecessor"), (2, 1, "after_clock"),
+        (1, 1, "released"), (1, 3, "waiting_for_predecessor"), (1, 5, "waiting_for_predecessor"), (2, 1, "released"),
     ]  # fmt: skip
 
 

@@ -40,10 +40,10 @@ def catch_mutants(user, wanted):
     (result,) = user.dbt("compile", "--select", "shorter")
     query = result.node.compiled_code
     for old, new in {
-        "stored is null and arrived_us <": "false and arrived_us <",
+        "not goes_on and arrived_us <": "false and arrived_us <",
         "when number <= highest_released": "when false",
         "released_count + accepted_count": "accepted_count",
-        "or is_new or": "or stored is null or",
+        "where is_loose or": "where stored is null or",
         "when last_number is null": "when true",
         "'-c([0-9]+)'": "'-x([0-9]+)'",
         "when number > ending.number then": "when number > ending.number and arrival >= ending.arrival then",

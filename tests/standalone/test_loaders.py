@@ -26,7 +26,7 @@ models:
 NINE, TEN, ELEVEN = (datetime(2026, 3, 2, hour, tzinfo=UTC) for hour in (9, 10, 11))
 
 
-def test_the_first_copy_wins_and_the_data_test_fails_only_for_skipped_or_doubled_rows(user):
+def test_a_held_row_is_replaced_and_the_data_test_fails_only_for_skipped_or_doubled_rows(user):
     sources = {"sources": [{"name": "raw", "schema": user.schema, "tables": [{"name": "entries"}]}]}
     (user.root / "models/sources.yml").write_text(yaml.safe_dump(sources))
     (user.root / "models/tests.yml").write_text(TESTS)
@@ -46,8 +46,8 @@ def test_the_first_copy_wins_and_the_data_test_fails_only_for_skipped_or_doubled
     ) == [
         ("a", 1, 10, "released", None),
         ("a", 2, 20, "released", None),
-        ("a", 3, 90, "bypass", "conflicting_duplicate"),
-        ("a", 3, 900, "released", None),
+        ("a", 3, 90, "released", None),
+        ("a", 3, 900, "bypass", "replaced"),
         ("b", 1, 700, "released", None),
     ]
     assert user.rows("select amount from {s}.corrected order by wallet, entry") == [

@@ -37,16 +37,14 @@ def consumed(user):
 
 
 def test_incremental_repairs_of_a_late_file_a_lost_number_and_a_wrong_one(user):
-    # Order 6 announces two last numbers, and its version 30000 gives the wrong one.
-    model = MODEL.replace("store=", "total='if(order_id = 6, if(version = 30000, 1, 3), null)', store=")
+    # Order 6 announces two last numbers, and its version 300 gives the wrong one.
+    model = MODEL.replace("store=", "total='if(order_id = 6, if(version = 300, 1, 3), null)', store=")
     user.models(ordered_versions=model, consumer=CONSUMER)
-    land(
-        user, (6, 30000, 0), (7, 1, 0), (7, 4, 1), (8, 1, 0), (9, 1, 0), (9, 2, 1), (9, 30000, 2), (8, 3, 20)
-    )
+    land(user, (6, 300, 0), (7, 1, 0), (7, 4, 1), (8, 1, 0), (9, 1, 0), (9, 2, 1), (9, 300, 2), (8, 3, 20))
     user.dbt("run")
     land(user, (6, 1, 21), (6, 2, 21), (7, 2, 21), (7, 3, 21), (9, 3, 21), (9, 4, 21))
     user.dbt("run")
-    assert consumed(user) == {7: [1, 4], 8: [1], 9: [1, 2, 30000]}
+    assert consumed(user) == {7: [1, 4], 8: [1], 9: [1, 2, 300]}
     assert user.rows("select count(*) from {s}.ordered_versions where reason = 'last_conflict'") == [(2,)]
     status, gaps = user.compiled(STATUS, GAPS)
     whole = f"select late_count, is_all_released from ({status}) where order_id > 6 order by order_id"
@@ -70,7 +68,7 @@ def test_incremental_repairs_of_a_late_file_a_lost_number_and_a_wrong_one(user):
     assert kept == [(7, 1), (8, 1), (9, 1), (9, 2)]
     assert user.rows(whole) == [(0, True), (0, False), (0, True)]
     assert user.rows(f"select * from ({gaps}) order by 1") == [(6, 3, 3, "open"), (8, 2, 2, "skipped")]
-    assert user.rows("select version from {s}.ordered_versions where reason = 'rejected'") == [(30000,)] * 2
+    assert user.rows("select version from {s}.ordered_versions where reason = 'rejected'") == [(300,)] * 2
 
     refresh = ("run", "--select", "ordered_versions", "--full-refresh")
     user.rows(re.search("then run: (.*)", user.refusal(*refresh))[1])

@@ -2,6 +2,7 @@
 
 import time
 from collections import Counter
+from operator import itemgetter
 
 import pytest
 from tests.oracle.simulator import newest_clocks
@@ -16,10 +17,11 @@ PAGE = read("docs/model/sort-key.md")
 def test_sorted_keys_agree_with_the_oracle_and_mutants_do_not(user):
     rows = sorted(row for rows in draw_runs("whole") for row in rows)
     table, arguments = user.append("events", COLUMNS, rows), ARGUMENTS | {"bake_time": "4s"}
-    with_ids, without_ids = (by_the_oracle([rows], [4], has_ids)[0] for has_ids in (True, False))
-    of_times = by_the_oracle([rows], [4], has_time_keys=True)[0]
+    load = itemgetter(-1)
+    with_ids, without_ids = (by_the_oracle([rows], [4], has_ids, body=load)[0] for has_ids in (True, False))
+    of_times = by_the_oracle([rows], [4], has_time_keys=True, body=load)[0]
     assert of_times != with_ids
-    assert Counter(row[2] for row in with_ids).keys() >= {None, "late", "duplicate"}
+    assert Counter(row[2] for row in with_ids).keys() >= {None, "late", "duplicate", "conflicting_duplicate"}
     queries = user.compiled(
         call("resequence", table, **arguments, sort_key="key", message_id="message", unique_ids=False),
         call("resequence", "'own'", **arguments, sort_key="timestamp_seconds(key)", message_id=["message", "upper(message)"], unique_ids=False),

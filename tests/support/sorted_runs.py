@@ -35,9 +35,19 @@ def draw_runs(seed):
 
 
 def by_the_oracle(
-    runs, bake_seconds, has_ids=True, is_strict=True, has_time_keys=False, unique_ids=False, override=None
+    runs,
+    bake_seconds,
+    has_ids=True,
+    is_strict=True,
+    has_time_keys=False,
+    unique_ids=False,
+    override=None,
+    body=lambda _: None,
 ):
-    """The verdicts after each run. A time key counts seconds. `override` gives the seconds of a run and a sequence, or None."""
+    """The verdicts after each run. A time key counts seconds. `override` gives the seconds of a run and a sequence, or None.
+
+    `body` gives the contents of a row.
+    """
     clocks = newest_clocks([[row[3] * SECOND for row in rows] for rows in runs], time.time() * SECOND)
     changes = [None if now == before else now * SECOND for before, now in zip([bake_seconds[0], *bake_seconds], bake_seconds, strict=False)]  # fmt: skip
     ruleset, tables = (
@@ -54,7 +64,8 @@ def by_the_oracle(
         landed = [[row for row in rows if row[1] == id_] for rows in runs]
         arrivals = [
             tuple(
-                Arrival((has_ids and row[4]) or str(row[0]), row[2] * SECOND, row[3] * SECOND) for row in rows
+                Arrival((has_ids and row[4]) or str(row[0]), row[2] * SECOND, row[3] * SECOND, body(row))
+                for row in rows
             )
             for rows in landed
         ]

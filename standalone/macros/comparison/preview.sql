@@ -32,8 +32,8 @@
     ] -%}
     {%- set arrived_at = 'timestamp_micros(' ~ names.arrived_us ~ ')' -%}
     {%- set replayed = dict(
-        resequencer.with_stored_content(rule, row_key),
-        assumes_start=false,
+        resequencer.with_stored_content(rule, dict(names, row_key=row_key)),
+        is_first_build=false,
         arrived_at=arrived_at,
         types=dict(rule.types, **{arrived_at: 'timestamp'}),
         tie='input_row.row_key',
@@ -72,7 +72,7 @@
             {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as stored_outcome
         )
     {%- endset -%}
-    with {{ resequencer.input_rows(table, rule, stored_row) }}
+    with {{ resequencer.input_rows(table ~ ' where not ' ~ resequencer.is_other_version(names.reason), rule, stored_row) }}
     {{ resequencer.typed_rows(rule) }}
     {{ resequencer.valid_rows(rule) }}
     {{ resequencer.judged_rows('_valid_rows', rule) }}

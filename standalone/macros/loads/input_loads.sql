@@ -6,6 +6,7 @@
           row_count     the number of its rows
           future_count  the number of those whose load lies in the future
           checksum      a sum of their hashes. A count alone would miss a row that has landed in place of a deleted one
+          bad_count     the number of its rows for which the cursor's SQL `is_bad` is true
         With `counts_input`, it adds the `input_count` of the same moment, which ignores the filter.
     -#}
     {%- set query -%}
@@ -19,11 +20,13 @@
             max(load) in {{ resequencer.loads_of_now() }} as is_time_of_query,
             max(load_type = 'time text') as is_time_text,
             count(*) as row_count,
+            count_if(is_bad) as bad_count,
             count(load) - count({{ resequencer.load_for_cursor('load', 'load_type') }}) as future_count,
             sum({{ resequencer.row_checksum(identity) }}) as checksum
         from (
             select
                 {%- for sql in identity %} {{ sql }} as key_{{ loop.index }},{% endfor %}
+                {{ cursor.is_bad or 'false' }} as is_bad,
                 {{ resequencer.load_number(loaded_at, cursor.input_type) }} as load,
                 {{ resequencer.type_of_load(loaded_at, cursor.input_type) }} as load_type
             from {{ relation }}

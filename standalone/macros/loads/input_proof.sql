@@ -67,7 +67,10 @@
             {%- do return(none) -%}
         {%- endif -%}
     {%- endfor -%}
-    {%- do return({'hash': resequencer.definition_hash(steps), 'tables': quoted}) -%}
+    {#- Only the analyzed plan shows an edit of the view's other columns, which pending rows must follow. -#}
+    {%- set analyzed = modules.re.findall('(?s)== Analyzed Logical Plan ==(.*?)== Optimized', explained) | join -%}
+    {%- set selects = modules.re.findall('Project .*', modules.re.sub('#[0-9]+', '#', analyzed)) -%}
+    {%- do return({'hash': resequencer.definition_hash(steps, selects), 'tables': quoted}) -%}
 {%- endmacro %}
 
 {% macro _may_travel_in_time(relation, explained) -%}

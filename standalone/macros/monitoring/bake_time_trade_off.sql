@@ -35,8 +35,8 @@
                 as tiebreak,
             {{ resequencer.is_copy(names.reason) }} as is_copy
         from {{ relation }}
-        where {{ names.verdict }} <> 'failure'{% if is_sorted %} and not {{ names.reason }} <=> 'duplicate'{% endif %}
-            and {{ names.number }} is not null
+        where {{ names.verdict }} <> 'failure'{% if is_sorted %} and not {{ resequencer.is_copy(names.reason) }}{% endif %}
+            and {{ names.number }} is not null and not {{ resequencer.is_other_version(names.reason) }}
 
     ),
 

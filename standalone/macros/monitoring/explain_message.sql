@@ -119,7 +119,7 @@
 
 {% macro _cause_of(copy, rule) -%}
     {%- set noun = 'key' if rule.is_sorted else 'number' -%}
-    {%- if copy.verdict == 'failure' -%}
+    {%- if copy.verdict == 'failure' or copy.reason in ['edited', 'awaiting_confirmation'] -%}
         {%- do return([resequencer.cause_of_failure(copy.reason, copy.failed_value, rule)]) -%}
     {%- elif copy.reason == 'late' and copy.overtaken_by -%}
         {%- set other = copy.overtaken_by -%}
@@ -145,11 +145,12 @@
     {%- endif -%}
     {%- do return({
         'duplicate': ['An earlier row has the same ' ~ ('message_id' if rule.is_sorted else 'number') ~ '.'],
-        'conflicting_duplicate': [
+        'conflicting_duplicate': ['An earlier row has the same key and message_id, but other contents.'] if rule.is_sorted else [
             'An earlier row has the same number, but ' ~ ('another message_id' if rule.content_id else 'other contents')
             ~ '. The counter may have restarted.'
         ],
         'after_clock': ['The clock has not reached its arrival yet.'],
+        'replaced': ['The input has corrected it under a new load, before it was released.'],
         'reopened': ['The next run judges it again.'],
         'before_start': ['The sequence starts at a higher number.'],
         'after_last': ['Another row has announced a lower last number.'],

@@ -5,6 +5,7 @@
           input_row      SQL for a struct of the input's columns
           tie            SQL over input_row that orders two tied copies in the same way in every run
           has_plain_key  whether the sequence is known to have no collation
+          is_first_build whether a row that shows a second meaning of the call stops the run. Later, such a row only gets its verdict
         with_key_kind adds further entries.
     -#}
     {%- set arguments = {
@@ -37,6 +38,7 @@
         resequencer.with_key_kind(dict(rule, types=types), rule.sampled or [relation]),
         input_row=resequencer.struct_of(resequencer.named_columns(columns | list)) if columns and is_view else 'struct(*)',
         tie='input_row' if columns and resequencer.is_ordered_exactly(columns.values() | join(',')) else 'xxhash64(string(input_row))',
+        is_first_build=rule.get('is_first_build', resequencer.is_first_build()),
         has_plain_key=not modules.re.search('unknown| collate ', key_types | join(','))
     )) -%}
 {%- endmacro %}

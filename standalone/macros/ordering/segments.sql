@@ -19,7 +19,7 @@
             if({{ is_released }} or {{ is_held }}, {{ row.arrived_us }}, null) as accepted_us,
             if({{ row.verdict }} = 'bypass', {{ row.arrived_us }}, null) as bypassed_us,
             if({{ is_held }}, {{ row.arrived_us }}, null) as held_since_us,
-            if({{ is_held }}, {{ row.clock_us }}, null) as held_until_us,
+            if({{ is_held }}, greatest({{ row.clock_us }}, {{ row.arrived_us }}), null) as held_until_us,
             if({{ is_held }}, {{ row.due_us }}, null) as due_us,
             bigint({{ row.verdict }} = 'pending') as pending_count,
             bigint({{ row.verdict }} = 'bypass') as bypass_count,
@@ -36,6 +36,11 @@
             if({{ reason }} = 'before_start', null, {{ total }}) as total,
             if({{ total }} is null, null, {{ number }}) as total_from,
             if({{ reason }} = 'before_start', try_add({{ start }}, {{ total }} - 1), null) as last_by_total,
+{%- endmacro %}
+
+{% macro is_other_version(reason) -%}
+    {#- SQL for whether another stored row stands for the same message, because the input was edited. Such a row is never judged again. -#}
+    ({{ reason }} in ('replaced', 'edited')) is true
 {%- endmacro %}
 
 {% macro is_held(reason) -%}

@@ -19,10 +19,10 @@
         {%- if stops -%}{%- do exceptions.raise_compiler_error(first[0]) -%}{%- endif -%}
         {%- do resequencer.warn_of_input(first[0]) -%}
     {%- endif -%}
-    {#- Any other model stops in its own query. -#}
-    {%- if rule.assumes_start and config.get('materialized') == 'view' -%}
+    {#- Any other first build stops in its own query. Final verdicts have their own warning. -#}
+    {%- if rule.assumes_start and not rule.loaded_at and (config.get('materialized') == 'view' or not rule.is_first_build) -%}
         {%- for _ in run_query(faults ~ ' select 1 from _faults where number = 0 and fault is null limit 1').rows -%}
-            {%- do exceptions.raise_compiler_error(resequencer.zero_error()) -%}
+            {%- do (exceptions.raise_compiler_error if rule.is_first_build else resequencer.warn_of_input)(resequencer.zero_error()) -%}
         {%- endfor -%}
     {%- endif -%}
     {%- do return(true) -%}

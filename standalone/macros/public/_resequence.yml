@@ -7,7 +7,7 @@ macros:
       - &number {name: number, type: "optional[string]", description: The column with the consecutive whole numbers.}
       - &arrived_at {name: arrived_at, type: "optional[string]", description: The time of arrival. Only resequence and bake_time need it.}
       - &bake_time {name: bake_time, type: "optional[string]", description: "How long a missing number is awaited, such as 10m. None waits forever."}
-      - &start {name: start, type: any, description: "The first number, or auto. The default is 1, and then a number 0 stops the run."}
+      - &start {name: start, type: any, description: "The first number, or auto. The default is 1, and then a number 0 stops the first build."}
       - &is_last {name: is_last, type: "optional[string]", description: SQL that is true for the last row of a sequence.}
       - &total {name: total, type: "optional[string]", description: SQL for the number of rows in the sequence.}
       - &tiebreak {name: tiebreak, type: any, description: The column or columns that order rows with equal arrival times.}

@@ -1,6 +1,9 @@
 {#- A post-hook learns about its run from the first lines of the model's query. -#}
 
-{% macro note_for_hooks(run, what, has_upkeep, is_small=false) -%}
+{% macro note_for_hooks(run, what, has_upkeep, is_small=false, has_edits=false) -%}
+    {%- if has_edits %}
+    -- The input may have been edited.
+    {%- endif %}
     {%- if has_upkeep %}
     -- Upkeep is due after this run.
     {%- endif %}
@@ -18,6 +21,7 @@
         'node': model,
         'run': (runs or [0])[-1] | int,
         'is_small': '-- The run has few rows.' in code,
+        'has_edits': '-- The input may have been edited.' in code,
         'has_upkeep': '-- Upkeep is due after this run.' in code,
     }) -%}
 {%- endmacro %}

@@ -25,7 +25,13 @@
 
     {%- set layout = {} if 'liquid_clustered_by' in written else {'partition_by': names.verdict} -%}
     {%- if store != 'iceberg' and not written | select('in', ['file_format', 'predicates', 'target_alias']) | list -%}
-        {%- do layout.update(incremental_predicates=['DBT_INTERNAL_DEST.' ~ names.verdict ~ " = 'pending'"]) -%}
+        {%- do layout.update(incremental_predicates=[resequencer.safe_predicates('DBT_INTERNAL_DEST', names)[0]]) -%}
     {%- endif -%}
     {%- do return(dict(layout, **resequencer.statistics_config(store, [names.run, names.settled_run, names.settled_at], plain_times))) -%}
+{%- endmacro %}
+
+{% macro safe_predicates(alias, names) -%}
+    {#- The merge finds a corrected failure only with the first one. -#}
+    {%- set verdict = alias ~ '.' ~ names.verdict -%}
+    {%- do return([verdict ~ " in ('pending', 'failure')", verdict ~ " = 'pending'"]) -%}
 {%- endmacro %}

@@ -21,21 +21,29 @@
 
     {%- do resequencer.check_kept_columns(resequencer.arguments_over_stored_rows(rule), names, input_names) -%}
 
-    {#- On Iceberg, the predicate would hide a concurrent run that has added only settled rows. dbt-spark ignores target_alias. -#}
-    {%- set alias = (target.type not in ['spark', 'sparksession'] and config.get('target_alias')) or 'DBT_INTERNAL_DEST' -%}
-    {%- set only_pending = [] if config.get('file_format') == 'iceberg' else [alias ~ '.' ~ names.verdict ~ " = 'pending'"] -%}
-    {%- if resequencer.hides_stored_rows([names.row_key], only_pending) -%}
+    {%- set predicates = resequencer._allowed_predicates(names) -%}
+    {%- if resequencer.hides_stored_rows([names.row_key], predicates) -%}
         {%- set error -%}
             The config incremental_predicates of {{ model.name }} could store a row twice. Fix: remove it
-            {%- for predicate in only_pending %}, or give only this predicate: {{ predicate }}{% endfor %}.
+            {%- for predicate in predicates[:1] %}, or give only this predicate: {{ predicate }}{% endfor %}.
         {%- endset -%}
         {%- do exceptions.raise_compiler_error(error) -%}
     {%- endif -%}
-    {%- do resequencer.check_merge_config([names.row_key], names.values() | list, input_names, only_pending) -%}
+    {%- do resequencer.check_merge_config([names.row_key], names.values() | list, input_names, predicates) -%}
 
     {%- if resequencer.is_partial_run() and resequencer.is_building() -%}
         {%- do log(model.name ~ ' gets no rows from a sample, because verdicts on a part of the input would be wrong.', info=true) -%}
     {%- endif -%}
+{%- endmacro %}
+
+{% macro can_correct_failures(names) -%}
+    {%- do return(not resequencer.hides_stored_rows([names.row_key], resequencer._allowed_predicates(names)[:1])) -%}
+{%- endmacro %}
+
+{% macro _allowed_predicates(names) -%}
+    {#- On Iceberg, a predicate would hide a concurrent run that has added only settled rows. dbt-spark ignores target_alias. -#}
+    {%- set alias = (target.type not in ['spark', 'sparksession'] and config.get('target_alias')) or 'DBT_INTERNAL_DEST' -%}
+    {%- do return([] if config.get('file_format') == 'iceberg' else resequencer.safe_predicates(alias, names)) -%}
 {%- endmacro %}
 
 {% macro check_stored_rows(stored) -%}

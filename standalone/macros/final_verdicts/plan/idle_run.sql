@@ -15,7 +15,7 @@
 {% macro has_unchanged_waits(stored, timers_hash) -%}
     {#- Whether only a new row or a later clock can change a pending row. -#}
     {%- do return(timers_hash is not none and timers_hash == stored.timers_hash and not stored.reopened_count
-        and stored.model_rows in [none, stored.table_rows]) -%}
+        and not stored.has_passed and stored.model_rows in [none, stored.table_rows]) -%}
 {%- endmacro %}
 
 {% macro is_idle_run(rule, stored, cursor, timers_hash) -%}

@@ -16,6 +16,9 @@
           input_checksum  the checksum of the whole input, if it has no load above `reached`
           proof           the input's proof for the next run. It also has the `lowest` load, and whether the input `is_ahead` of `reached`
           is_split        see split_load.sql
+          has_edits       whether the rows that the run reads again may have been edited. `lowest` is then SQL for the input's lowest load
+          is_restamped    see edited_loads.sql
+          bad_count       at least the number of new rows that are bad by their own values, or none if that is not known
           new_rows        the least number of new rows, if that is known. Unless the run `rereads`, it is their exact number
           newest_us       the newest arrival of the new rows, if the loads have shown it
           model_rows      the number of rows that the model will have. If its row count differs, the next run compares again
@@ -24,9 +27,10 @@
     {%- set cursor = dict(
         resequencer.stored_cursor(rule.loaded_at, rule.lookback, equal_runs, rule.types.get(rule.loaded_at)),
         open_loads=none, rereads=true, is_fixed=false, input_checksum=none, proof=none, is_split=none,
-        new_rows=none, newest_us=none, model_rows=none
+        new_rows=none, newest_us=none, model_rows=none, has_edits=false, is_restamped=false, bad_count=none
     ) -%}
     {%- set can_compare = resequencer.can_be_queried(relation, rule.sequence + [rule.number, rule.arrived_at, rule.loaded_at]) -%}
+    {%- do cursor.update(is_bad=resequencer.may_be_bad(rule, cursor)) if can_compare -%}
     {%- if resequencer.is_partial_run() -%}
         {%- do return(dict(cursor, unread_filter='false') if resequencer.is_incremental_model() else cursor) -%}
     {%- elif can_compare and cursor.load is none -%}
@@ -37,14 +41,21 @@
 
     {#- A pre-hook runs after this macro and may bring any load. So only the query itself can compare them, as for a CTE. -#}
     {%- do cursor.update(is_split=resequencer.is_split_load(relation, rule, cursor, can_ask=false)) if cursor.load is not none -%}
+    {%- do cursor.update(resequencer._edits_in_all_rows(relation, rule, cursor)) if stored.run -%}
     {%- if rule.lookback == 'all' and cursor.load is not none -%}
         {%- set range = resequencer.range_of_load(resequencer.load_number(rule.loaded_at, cursor.input_type), cursor.load) -%}
         {%- do cursor.update(
             unread_filter=range ~ ' in (select load_range from _open_loads)',
-            open_loads=resequencer.open_loads_in_query(relation, rule, cursor)
+            open_loads=resequencer.open_loads_in_query(relation, rule, stored, cursor),
+            lowest='(select max(lowest_load) from _open_loads)'
         ) -%}
     {%- endif -%}
     {%- do return(cursor) -%}
+{%- endmacro %}
+
+{% macro _edits_in_all_rows(relation, rule, cursor) -%}
+    {%- set load = resequencer.load_number(rule.loaded_at, cursor.input_type) -%}
+    {%- do return({'has_edits': true, 'lowest': '(select min(' ~ load ~ ') from ' ~ relation ~ ' where ' ~ cursor.unread_filter ~ ')'}) -%}
 {%- endmacro %}
 
 {% macro _with_first_loads(relation, rule, stored, cursor) -%}
@@ -53,11 +64,13 @@
     {%- set found = resequencer._scanned_loads(relation, rule, cursor) -%}
     {%- do resequencer._check_loads_stay(relation, rule, cursor, found.groups[0]) if found.lowest is not none -%}
     {%- set cursor = dict(resequencer.cursor_up_to(cursor, found.newest), type=found.type, is_fixed=is_fixed) -%}
+    {%- do cursor.update(resequencer._edits_in_all_rows(relation, rule, cursor)) if stored.run -%}
     {%- if not is_fixed or stored.table_rows -%}{%- do return(cursor) -%}{%- endif -%}
 
     {%- set row_count = found.groups | sum('row_count') -%}
     {%- do return(dict(
         cursor, input_checksum=none if found.future_count else found.groups | sum('checksum'), model_rows=row_count,
+        bad_count=found.groups | sum('bad_count'),
         proof=resequencer._proof_of_rule(history, cursor.reached, dict(found, input_count=row_count))
     )) -%}
 {%- endmacro %}
@@ -87,14 +100,23 @@
     {%- set moved = resequencer.cursor_up_to(cursor, found.newest) -%}
     {%- set above = value ~ ' > ' ~ resequencer.load_literal(cursor.load, cursor.type) -%}
     {%- set limit = '' if found.future_count else ' and ' ~ value ~ ' <= ' ~ resequencer.load_literal(moved.reached, cursor.type) -%}
-    {%- set conditions = [above ~ limit] + resequencer.conditions_of_ranges(open.ranges, rule.loaded_at, cursor.type) -%}
+    {%- set filter = resequencer._with_ranges(above ~ limit, open.ranges, rule, cursor) -%}
+
+    {%- set has_edits = not (history and history.has_only_gained) -%}
+    {%- set edited = resequencer.edited_loads(relation, rule, stored, cursor, found, filter) if has_edits else {'ranges': []} -%}
+    {%- set filter = 'true' if edited.is_restamped
+        else resequencer._with_ranges(above ~ limit, open.ranges + edited.ranges, rule, cursor) -%}
 
     {#- If the arrival is the load, the query need not look for the clock. -#}
-    {%- set rereads = open.ranges | length > 0 or open.has_stored_above -%}
+    {%- set rereads = filter != above ~ limit or open.has_stored_above -%}
     {%- set shows_clock = limit and not rereads and rule.loaded_at == rule.arrived_at and cursor.type == 'timestamp' -%}
     {%- do return(dict(
         moved,
-        unread_filter='(' ~ conditions | join(' or ') ~ ')' if open.ranges else conditions[0],
+        unread_filter=filter,
+        has_edits=has_edits and rereads,
+        lowest='bigint(null)' if found.lowest is none else found.lowest,
+        is_restamped=edited.get('is_restamped'),
+        bad_count=found.groups | sum('bad_count') + open.get('late_count', 0),
         rereads=rereads,
         is_fixed=true,
         is_split=found.is_split,
@@ -104,6 +126,11 @@
         newest_us=moved.reached if shows_clock and moved.has_passed_loads else none,
         model_rows=stored.table_rows + open.new_rows
     )) -%}
+{%- endmacro %}
+
+{% macro _with_ranges(condition, ranges, rule, cursor) -%}
+    {%- set conditions = [condition] + resequencer.conditions_of_ranges(ranges, rule.loaded_at, cursor.type) -%}
+    {%- do return('(' ~ conditions | join(' or ') ~ ')' if ranges else condition) -%}
 {%- endmacro %}
 
 {% macro _loads_by_proof(relation, rule, stored, cursor, history) -%}
@@ -142,10 +169,17 @@
         {%- do return(dict(found, open=resequencer._only_new_loads(new))) -%}
     {%- endif -%}
 
-    {%- set open = resequencer.compare_with_model(relation, rule, cursor, compared) -%}
+    {%- set open = resequencer.compare_with_model(relation, rule, cursor, resequencer._unexpired(compared, found, rule, cursor)) -%}
     {%- set is_split = resequencer.is_split_load(relation, rule, cursor, can_ask=true) if found.lowest == cursor.load else none -%}
-    {%- do open.ranges.append({'low': cursor.load, 'high': cursor.load}) if is_split -%}
+    {%- do open.ranges.append({'low': cursor.load, 'high': cursor.load}) if is_split and rule.is_sorted -%}
     {%- do return(dict(found, open=open, is_split=is_split)) -%}
+{%- endmacro %}
+
+{% macro _unexpired(filter, found, rule, cursor) -%}
+    {#- The model's rows below the input's lowest load need no comparison. -#}
+    {%- if found.lowest is none -%}{%- do return(filter) -%}{%- endif -%}
+    {%- set lowest = [found.lowest, cursor.load] | min -%}
+    {%- do return(filter ~ ' and ' ~ resequencer.is_from_cursor_on(lowest, cursor.type, rule.loaded_at, 'all')) -%}
 {%- endmacro %}
 
 {% macro _may_be_ahead(stored, cursor) -%}

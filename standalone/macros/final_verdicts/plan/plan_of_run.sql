@@ -12,6 +12,8 @@
           schema          see input_schema
           rule            the rule with_input_types
           is_guarded      whether the query must stop if no row is valid
+          checks_load     whether the query must stop if most of its new rows are bad
+          passed_us       see judged_rows
           is_idle         whether the run has nothing to write. If it only `may_be_idle`, the query must find that out
           is_small        whether the run is known to have so few rows that one task is quickest
           timers_hash     see idle_run.sql
@@ -27,12 +29,14 @@
     {%- set exists = resequencer.is_incremental_model() and is_incremental() -%}
     {%- set types = resequencer.types_of_own_table(names.last_run) if exists else {} -%}
     {%- set stored = resequencer.stored_run(rows, rule, names, types, hashes) -%}
+    {%- set judges_passed_rows = rule.clock.follows_data and not rule.is_strict and stored.passed_us is not none -%}
+    {%- do stored.update(passed_us=none, has_passed=false) if not (judges_passed_rows and stored.passed_us > stored.clock_us) -%}
 
     {#- The input's columns. -#}
     {%- set schema = resequencer.input_schema(rows, rule, names, types) -%}
     {%- do resequencer.check_final_model(rule, names, schema.names) -%}
     {%- set sampled = [relation] + ([] if rows is sameas relation else [this]) -%}
-    {%- set rule = dict(rule, overrides=overrides, sampled=sampled, text_parts=stored.text_parts) -%}
+    {%- set rule = dict(rule, overrides=overrides, sampled=sampled, text_parts=stored.text_parts, is_first_build=not stored.run) -%}
     {%- set rule = resequencer._typed_rule(rule, rows, schema, types) -%}
     {%- do resequencer.check_stored_rows(stored) -%}
     {%- do resequencer.check_new_columns(schema.types, types) if exists -%}
@@ -66,6 +70,8 @@
         'schema': schema,
         'rule': rule,
         'is_guarded': stored.run == 0 and resequencer.is_incremental_model() and not is_checked,
+        'checks_load': not is_idle and resequencer.may_have_bad_load(rule, cursor),
+        'passed_us': stored.passed_us,
         'is_idle': is_idle,
         'may_be_idle': cursor.rereads and not (cursor.new_rows or cursor.is_split) and stored.pending_count
             and resequencer.has_unchanged_waits(stored, timers_hash),
@@ -97,6 +103,11 @@
         {%- set arrived_at = schema.loaded_at if rule.arrived_at == rule.loaded_at else rule.arrived_at -%}
         {%- set rule = dict(rule, loaded_at=schema.loaded_at, arrived_at=arrived_at) -%}
     {%- endif -%}
+    {%- set stored_names = [] -%}
+    {%- for name in schema.names if not stored_types or resequencer.stored_type(name, stored_types) -%}
+        {%- do stored_names.append(name) -%}
+    {%- endfor -%}
+    {%- set rule = dict(rule, columns=resequencer.columns_by_role(rule, stored_names)) -%}
     {%- do return(resequencer.with_input_types(rule, relation, schema.types)) -%}
 {%- endmacro %}
 

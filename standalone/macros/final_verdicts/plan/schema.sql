@@ -34,9 +34,10 @@
     {%- set stored_names = stored_types | list -%}
     {%- set of_input = resequencer.stored_input_columns(stored_types, names.values() | list, names.verdict, input_types or stored_names) -%}
     {#- A column that was added later stands at the end. It is the CTE's, unless a select around the macro defines it. -#}
-    {%- for name in stored_names[stored_names.index(names.last_run) + 1:] if not input_types and name not in of_input -%}
-        {%- if not resequencer.model_defines_column(name) -%}{%- do of_input.append(name) -%}{%- endif -%}
+    {%- for name in stored_names[stored_names.index(names.last_run) + 1 if of_input else 0:] if not input_types and name not in of_input -%}
+        {%- do of_input.append(name) if name not in names.values() and not resequencer.model_defines_column(name) -%}
     {%- endfor -%}
+    {%- do of_input.extend(resequencer.omitted_columns() | reject('in', names.values() | map('lower') | list)) if not input_types -%}
     {%- set columns = resequencer.named_columns(input_types | list or of_input) -%}
     {%- do resequencer.check_lost_columns(of_input, stored_types, columns) -%}
 

@@ -1,14 +1,11 @@
 {#-
-    An input row is taken for a stored one if both have the same sequence, number, id and load. So an edit of its values makes no new row.
     If the arrival is the load, a loader can split the rows of one time, and replace the first part by the second.
-    The sign of that is an input that begins at the cursor, although its earlier part did not.
-    A sort key without an id may repeat, so a row with other values may then be an edited one or a new one. The run stops at such a row.
+    The sign of that is an input that begins at the cursor, although its earlier part did not. Its other rows are then new, and no edits.
 -#}
 
 {% macro is_split_load(relation, rule, cursor, can_ask) -%}
     {#- SQL for whether the cursor's load may have been split in that way, or none if it surely has not. -#}
-    {%- set is_possible = rule.is_sorted and not rule.message_id and rule.loaded_at == rule.arrived_at
-        and resequencer.can_be_queried(this, [rule.loaded_at]) -%}
+    {%- set is_possible = rule.loaded_at == rule.arrived_at and resequencer.can_be_queried(this, [rule.loaded_at]) -%}
     {%- if not is_possible -%}{%- do return(none) -%}{%- endif -%}
     {%- set value = resequencer.comparable_load(rule.loaded_at, cursor.type) -%}
     {%- set literal = resequencer.load_literal(cursor.load, cursor.type) -%}

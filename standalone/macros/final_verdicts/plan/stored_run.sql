@@ -4,17 +4,24 @@
           least_clock_us  the clock that as_of or max_lag gives, if that is known before the query
           highest_load    the highest load among the run's rows
           pending_count   the number of pending rows. `reopened_count` has those that judge_again has made pending
+          pending_loads   their lowest 20 loads. `pending_up_to` is their highest load
+          passed_us       the newest of their arrivals that is not in the future. `has_passed` says whether one of those is unjudged
     -#}
     {%- do resequencer._check_stored_arguments(relation, rule, types) if names.last_run in types -%}
     {%- set fixed_clock = not rule.clock.is_current_time and (rule.clock.constant or rule.clock.given) -%}
     {%- set is_fixed_clock = fixed_clock and resequencer.can_be_queried(this, [fixed_clock]) -%}
     {%- set by_lag = 'bigint(null)' if rule.clock.max_lag_us is none else 'unix_micros(now()) - ' ~ rule.clock.max_lag_us -%}
-    {%- set load = resequencer.load_number(rule.loaded_at, types.get(rule.loaded_at)) -%}
+    {%- set has_load, if_pending = resequencer.can_be_queried(this, [rule.loaded_at]), 'if(' ~ names.settled_run ~ ' is null' -%}
+    {%- set load = resequencer.load_number(rule.loaded_at, types.get(rule.loaded_at)) if has_load else 'bigint(null)' -%}
     {%- set stored = resequencer.newest_verdict_run(this if names.last_run in types else none, names, {
         'least_clock_us': resequencer.microseconds_of_time(fixed_clock) if is_fixed_clock else by_lag,
         'pending_count': 'count_if(' ~ names.settled_run ~ ' is null)',
         'reopened_count': 'count_if(' ~ names.reason ~ " = 'reopened')",
-        'highest_load': 'max(' ~ load ~ ')' if resequencer.can_be_queried(this, [rule.loaded_at]) else 'bigint(null)',
+        'highest_load': 'max(' ~ load ~ ')',
+        'pending_loads': 'slice(sort_array(collect_set(' ~ if_pending ~ ', ' ~ load ~ ', null))), 1, 20)',
+        'pending_up_to': 'max(' ~ if_pending ~ ', ' ~ load ~ ', null))',
+        'passed_us': 'max(' ~ if_pending ~ ' and ' ~ names.arrived_us ~ ' <= unix_micros(now()), ' ~ names.arrived_us ~ ', null))',
+        'has_passed': 'count_if(' ~ names.reason ~ " = 'after_clock' and " ~ names.arrived_us ~ ' <= unix_micros(now())) > 0',
     }) -%}
     {%- do resequencer._check_continuation(stored, hashes, rule) if stored.run -%}
     {%- do return(stored) -%}

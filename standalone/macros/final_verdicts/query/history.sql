@@ -8,11 +8,18 @@
     {%- if plan.cursor.rereads -%}
     _open_numbers as (
 
-        -- A number is open if it has a pending row, or if one of its loads has more rows in the input than in the model.
-        select sequence_key, min({{ valid_number }}) as valid_number, sum(if(stored is null, 1, -1)) > 0 as is_new
+        -- A number may be open if it has a row that can change, or if one of its loads has more rows in the input than in the model.
+        {%- set sign, values = 'if(stored is null, 1, -1)', resequencer.text_of_columns(rule.columns.all, 'input_row.') %}
+        select
+            sequence_key, min({{ valid_number }}) as valid_number,
+            sum({{ sign }}) > 0 or count(stored.open_key) > 0 and max({{ sign }}) > 0 and sum({{ sign }} * bigint(hash({{ values }}))) <> 0
+                as has_changed
         from (select * from _valid_rows distribute by sequence_key)
         group by sequence_key, number, {{ resequencer.same_load(plan.cursor) }}{{ ', message_id' if rule.message_id }}
-        having count(stored.pending_key) > 0 or sum(if(stored is null, 1, -1)) > 0
+        having count(stored.open_key) > 0 or sum({{ sign }}) > 0
+        {%- if plan.cursor.has_edits %}
+            or max({{ sign }}) > 0 and sum({{ sign }} * bigint(hash({{ values }}))) <> 0
+        {%- endif %}
 
     ),
 
@@ -45,14 +52,18 @@
             {%- endif %}
             {%- if rule.mixes_keys %}
             {{ rule.key_parts[0] }} as first_part,
-            {%- elif rule.content_id %}
+            {%- endif %}
+            {%- if rule.content_id %}
             {{ rule.content }} as content,
             {%- elif rule.content %}
-            {{ names.row_key }} as row_key,
+            {{ resequencer.text_with_content(names) }} as row_key,
             {%- endif %}
             {%- if rule.has_last %}
-            {{ names.last_number }} as last_number,
-            if({{ names.last_number }} is null, null, {{ names.arrived_us }}) as announced_us,
+            {#- A pending row may have been corrected. It announces the last number again. #}
+            {%- set last_number = 'nvl2(' ~ names.settled_run ~ ', ' ~ names.last_number ~ ', null)' if plan.cursor.has_edits
+                else names.last_number %}
+            {{ last_number }} as last_number,
+            if({{ last_number }} is null, null, {{ names.arrived_us }}) as announced_us,
             {%- endif %}
             {{ resequencer.is_first_stored_copy(names) }} as is_first_copy,
             {{ names.settled_run }} as settled_run

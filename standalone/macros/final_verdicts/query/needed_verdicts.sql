@@ -9,8 +9,8 @@
         'released_number': 'highest_released', 'is_first_copy': 'one_row is not null' if rule.is_sorted else 'number is not null',
     } -%}
     {%- do of_summary.update({'message_id': 'one_row.message_id'}) if rule.message_id -%}
-    {%- do of_summary.update({'first_part': resequencer.parts_of_key(rule, 'sort_key')[0].sql} if rule.mixes_keys
-        else {'content': 'one_row.content'} if rule.content_id else {'row_key': 'one_row.row_key'} if rule.content else {}) -%}
+    {%- do of_summary.update({'first_part': resequencer.parts_of_key(rule, 'sort_key')[0].sql}) if rule.mixes_keys -%}
+    {%- do of_summary.update({'content': 'one_row.content'} if rule.content_id else {'row_key': 'one_row.row_key'}) if rule.content -%}
     {%- do of_summary.update({'last_number': 'last_announced', 'announced_us': 'announced_us'}) if rule.has_last -%}
     {%- set columns = of_summary | join(', ') -%}
     {#- Spark 3.5 compares two structs only if their fields have the same names. -#}

@@ -11,7 +11,8 @@
     {%- set rows = '_open_rows' if plan.exists else '_guarded_rows' if plan.is_guarded else '_valid_rows' -%}
     {%- set judged = '_timed_rows' if rule.overrides else rows -%}
     {%- set judged = judged ~ '\n        where is_open or number is not null' if plan.exists else judged -%}
-    {{ resequencer.note_for_hooks(run, 'final verdicts', plan.has_upkeep, plan.is_small) }} {{ resequencer._note_on_run(rule, plan) }}
+    {{ resequencer.note_for_hooks(run, 'final verdicts', plan.has_upkeep, plan.is_small, cursor.has_edits) }}
+    -- {{ resequencer._note_on_run(rule, plan) }}
     select * from (
     with {{ resequencer.read_rows(relation, rule, plan) }}
 
@@ -31,6 +32,10 @@
     {% endif -%}
     {{ resequencer.judged_rows(judged, dict(rule, bake_us='bake_us') if rule.overrides else rule, plan.exists and plan) }}
 
+    {% if plan.checks_load -%}
+    {{ resequencer.bad_loads(rule, plan) }}
+
+    {% endif -%}
     _verdicts as (
 
         select
@@ -55,12 +60,15 @@
             {{ resequencer._last_load(cursor) | indent(4) }} as {{ names.last_load }},
             {{ resequencer._facts_of_run(rule, plan, rows) }} as {{ names.last_run }}
         from _judged
+        {%- if plan.checks_load %}
+        {{ resequencer.join_of_bad_loads('verdict') }}
+        {%- endif %}
         {%- if plan.exists %}
         where is_open
         {%- endif %}
         {%- if plan.may_be_idle %}
-            -- Without a new row or a later clock, no pending row can change.
-            and (clock_us > {{ plan.clock_us }} or (select count_if(is_new) > 0 from _open_numbers))
+            -- Without a new row, an edit or a later clock, no pending row can change.
+            and (clock_us > {{ plan.clock_us }} or (select count_if(has_changed) > 0 from _open_numbers))
         {%- endif %}
 
     )
@@ -102,10 +110,10 @@
             case
                 when stored is null then {{ new_key }}
                 {%- if not rule.unique_ids %}
-                when stored.is_held and endswith(reason, 'duplicate')
-                    then raise_error({{ resequencer.sql_text(resequencer.stored_twice_error()) }} || stored.pending_key)
+                when goes_on and {{ resequencer.is_held('stored.reason') }} and endswith(reason, 'duplicate')
+                    then raise_error({{ resequencer.sql_text(resequencer.stored_twice_error()) }} || stored.open_key)
                 {%- endif %}
-                else stored.pending_key
+                else stored.open_key
             end
 {%- endmacro %}
 
@@ -137,7 +145,7 @@
     {%- for name, value in dict(
         plan.hashes, bake_us=rule.bake_us, timers_from_us=plan.timers_from_us, load_type=cursor.input_type and cursor.type,
         input_checksum=cursor.input_checksum, model_rows=cursor.model_rows, has_overrides=true if rule.overrides else none,
-        proof=cursor.proof, timers_hash=plan.timers_hash
+        proof=cursor.proof, timers_hash=plan.timers_hash, is_restamped=cursor.is_restamped or none
     ).items() if value is not none -%}
         {%- do known.update({keys[name]: value}) -%}
     {%- endfor -%}
@@ -155,5 +163,13 @@
                     {%- if execute and not resequencer.model_is_bare_call() %}
                     || '"{{ keys.row_count }}":' || (select {{ count }} from {{ open_rows }}) || ','
                     {%- endif %}
-            end || '{{ short }}"{{ keys.clock_us }}":' || clock_us || '}'
+            end
+                {%- if plan.exists and rule.content and not rule.content_id %}
+                || case when stored is not null and not content <=> {{ resequencer.content_in_key('stored.open_key') }}
+                    then nvl('"{{ keys.content }}":"-c' || content || '",', '') else '' end
+                {%- endif %}
+                {%- if cursor.has_edits %}
+                || if(stored.is_pending is false, '"{{ keys.was_failure }}":true,', '')
+                {%- endif %}
+                || '{{ short }}"{{ keys.clock_us }}":' || clock_us || '}'
 {%- endmacro %}

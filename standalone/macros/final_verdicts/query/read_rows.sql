@@ -46,15 +46,17 @@
 
     _stored_rows as (
 
-        -- The model's pending rows{{ ', and its rows of those loads' if cursor.rereads }}. A held row waits for a lower number.
+        -- The model's pending rows{{ ', and its rows of those loads' if cursor.rereads }}. Only a row with an open key can change.
         select
-            {{ resequencer.given_values(resequencer.with_stored_content(dict(given, arrived_at='null'), names.row_key)) }}
+            {{ resequencer.given_values(resequencer.with_stored_content(dict(given, arrived_at='null'), names)) }}
             {%- if keeps_load %}
             {{ rule.loaded_at }} as load,
             {%- endif %}
-            {%- set key = 'if(' ~ names.settled_run ~ ' is null, ' ~ names.row_key ~ ', null)' if cursor.rereads else names.row_key %}
-            struct({{ names.arrived_us }} as arrived_us, {{ key }} as pending_key,
-                {{ resequencer.is_held(names.reason) }} as is_held) as stored,
+            struct({{ names.arrived_us }} as arrived_us, {{ resequencer._key_if_open(plan) }} as open_key, {{ names.reason }} as reason
+                {%- if cursor.has_edits %},
+                {{ names.verdict }} = 'pending' as is_pending,
+                ({{ cursor.unread_filter }}{{ resequencer._or_above_cursor(rule, cursor) }}) is true as is_compared
+                {%- endif %}) as stored,
             {{ schema.stored_row }} as input_row
         from {{ this }}
         {#- Unlike the partition column `verdict`, `settled_run` lets Spark skip files for both conditions. #}
@@ -74,10 +76,29 @@
     {{ resequencer.typed_rows(rule) }}
     {%- endif %}
 
-    {% set kept = {'load': keeps_load, 'stored': plan.exists, 'given_number': plan.is_guarded or rule.is_sorted} -%}
+    {% set kept = {
+        'load': keeps_load, 'stored': plan.exists, 'given_number': plan.is_guarded or plan.checks_load or rule.is_sorted,
+        'given_time': plan.checks_load,
+    } -%}
     {{ resequencer.valid_rows(
         rule, kept.items() | selectattr(1) | map('first') | list, plan.clock_us, arrivals=resequencer._new_arrivals(plan)
     ) }}
+{%- endmacro %}
+
+{% macro _key_if_open(plan) -%}
+    {%- set names = plan.names -%}
+    {%- if not plan.cursor.rereads -%}{%- do return(names.row_key) -%}{%- endif -%}
+    {%- set is_failure = ' or ' ~ names.verdict ~ " = 'failure' and " ~ names.reason ~ " <> 'rejected'" -%}
+    if({{ names.settled_run }} is null{{ is_failure if plan.cursor.has_edits and resequencer.can_correct_failures(names) }},
+                {{ names.row_key }}, null)
+{%- endmacro %}
+
+{% macro _or_above_cursor(rule, cursor) -%}
+    {#- The input has no row above the newest load that the plan has seen. -#}
+    {%- if cursor.is_fixed and cursor.load is not none %}
+                    or {{ resequencer.comparable_load(rule.loaded_at, cursor.type) }}
+                        > {{ resequencer.load_literal(cursor.load, cursor.type) }}
+    {%- endif -%}
 {%- endmacro %}
 
 {% macro _new_arrivals(plan) -%}
@@ -96,8 +117,8 @@
 {%- endmacro %}
 
 {% macro keeps_load(plan) -%}
-    {#- The query needs each row's load to recognize a stored row, or to move the cursor. -#}
-    {%- do return((plan.exists and plan.cursor.rereads) or not plan.cursor.is_fixed) -%}
+    {#- The query needs each row's load to recognize a stored row, to check the load, or to move the cursor. -#}
+    {%- do return((plan.exists and plan.cursor.rereads) or plan.checks_load or not plan.cursor.is_fixed) -%}
 {%- endmacro %}
 
 {% macro same_load(cursor) -%}

@@ -21,6 +21,12 @@
         'no_arrival_time': 'Its arrival time ' ~ shown ~ ', but it must be a time such as 2026-01-31T12:00:00Z.'
             ~ ' Convert another form in arrived_at, as with to_timestamp or timestamp_millis.',
         'undecodable': 'Its last flag or total ' ~ shown ~ ', but a flag must be a boolean, and a total a whole number from 0 on.',
+        'repeated_id': 'An earlier row has its message_id, but another sort key. To allow that, ' ~ resequencer.way_to_allow_ids(),
+        'before_start': 'Its number ' ~ shown ~ ', but the call has no start, and so begins at 1. To bypass such rows, give start=1.',
+        'edited': 'It was released before, and the input has changed its sequence or its ' ~ key ~ '. It is not released again.',
+        'awaiting_confirmation': 'Its number is more than {:,} above the others, so it waits until a row just above it arrives.'.format(
+            resequencer.longest_step()
+        ),
         'rejected': 'The operation judge_again has rejected it.',
         'missing_key': 'Its ' ~ key ~ ' is null or empty.',
         'missing_sequence_id': 'A column of its sequence is null or empty.',

@@ -2,7 +2,19 @@
     {#- The second post-hook of a model of final verdicts. It gives no SQL. -#}
     {%- if resequencer.has_upkeep() -%}
         {%- set names = resequencer.verdict_names(resequencer.named_model(model.name, model).arguments.prefix) -%}
+        {%- do resequencer._outdate_summary(names, resequencer.own_run()) -%}
         {%- do resequencer.run_upkeep(names.run, resequencer._renew_summary) -%}
+    {%- endif -%}
+{%- endmacro %}
+
+{% macro _outdate_summary(names, own) -%}
+    {#- A summary counts the failures, so it is wrong once a run has corrected one. It does not count after a deletion. -#}
+    {%- if own.has_edits and resequencer.has_summary(this) -%}
+        {%- set was_failure = 'contains(' ~ names.last_run ~ ", '" ~ resequencer.run_fact_keys().was_failure ~ "')" -%}
+        {%- set rows = this ~ ' where ' ~ names.run ~ ' = ' ~ own.run ~ ' and ' ~ was_failure -%}
+        {%- for _ in run_query('select 1 from ' ~ rows ~ ' limit 1').rows -%}
+            {%- do run_query('delete from ' ~ resequencer.summary_table(this)) -%}
+        {%- endfor -%}
     {%- endif -%}
 {%- endmacro %}
 

@@ -3,11 +3,15 @@
     {%- set rows = table ~ ' where ' ~ names.run ~ ' = ' ~ run -%}
     {%- set failures = kinds | selectattr('verdict', 'eq', 'failure') | sort(attribute='reason') | list -%}
     {%- set conflicts = kinds | selectattr('reason', 'eq', 'conflicting_duplicate') | sum('row_count') -%}
-    {%- set columns = resequencer.types_of_columns(table) if failures or conflicts else {} -%}
+    {%- set odd = kinds | selectattr('reason', 'in', ['edited', 'awaiting_confirmation'] + ['before_start'] * rule.assumes_start)
+        | selectattr('new_count') | sort(attribute='reason') | list -%}
+    {%- set columns = resequencer.types_of_columns(table) if failures or conflicts or odd else {} -%}
     {%- set rule = dict(rule, arrived_at=resequencer.stored_arrival(rule.arrived_at, columns)) -%}
     {%- set late_count, new_count = kinds | selectattr('reason', 'eq', 'late') | sum('new_count'), kinds | sum('new_count') -%}
     {%- set suspects = resequencer._suspects_of_restart(run, kinds) -%}
-    {%- do return([
+    {%- set of_odd = [] -%}
+    {%- for kind in odd -%}{%- do of_odd.append(resequencer._odd_number_warning(rows, rule, names, kind)) -%}{%- endfor -%}
+    {%- do return(of_odd + [
         failures and resequencer._failure_warning(rows, rule, names, failures),
         conflicts and resequencer._conflict_warning(rows, rule, names, conflicts),
         late_count >= 10 and late_count * 2 > new_count and resequencer._late_warning(late_count, new_count),
@@ -19,17 +23,32 @@
     {%- set commonest = failures | sort(attribute='row_count', reverse=true) | first -%}
     {%- set found = resequencer._example_of(rows, rule, names, 'failure', commonest.reason) -%}
     {%- do return(
-        resequencer.counted(failures | sum('row_count'), 'row has', 'rows have') ~ ' failed for good. The commonest reason is '
+        resequencer.counted(failures | sum('row_count'), 'row has', 'rows have') ~ ' failed. The commonest reason is '
         ~ commonest.reason ~ ', as in a row' ~ resequencer._of_sequence(found) ~ '. '
         ~ resequencer.cause_of_failure(commonest.reason, found.value, rule)
     ) -%}
 {%- endmacro %}
 
+{% macro _odd_number_warning(rows, rule, names, kind) -%}
+    {%- set found = resequencer._example_of(rows, rule, names, kind.verdict, kind.reason) -%}
+    {%- do return(
+        resequencer.counted(kind.new_count, 'row has', 'rows have') ~ ' the reason ' ~ kind.reason ~ ', such as a row'
+        ~ resequencer._of_sequence(found) ~ '. ' ~ resequencer.cause_of_failure(kind.reason, found.number, rule)
+    ) -%}
+{%- endmacro %}
+
 {% macro _conflict_warning(rows, rule, names, count) -%}
     {%- set found = resequencer._example_of(rows, rule, names, 'bypass', 'conflicting_duplicate') -%}
+    {%- set repeats = resequencer.counted(count, 'row repeats', 'rows repeat') -%}
+    {%- if rule.is_sorted -%}
+        {%- do return(
+            repeats ~ ' a sort key and a message_id with other contents, such as a row' ~ resequencer._of_sequence(found)
+            ~ '. The first copy has won. Fix: if these are different messages, give a message_id that tells them apart.'
+            ~ ' If the id alone names a message, give unique_ids=true.'
+        ) -%}
+    {%- endif -%}
     {%- do return(
-        resequencer.counted(count, 'row repeats', 'rows repeat') ~ ' a number with '
-        ~ ('another message_id' if rule.content_id else 'other contents') ~ ', such as number ' ~ found.number
+        repeats ~ ' a number with ' ~ ('another message_id' if rule.content_id else 'other contents') ~ ', such as number ' ~ found.number
         ~ resequencer._of_sequence(found) ~ '. The first copy has won. Fix: if the counter has restarted, add a boot id to sequence.'
         ~ ('' if rule.content_id else ' If copies differ in a column that does not matter, give message_id.')
     ) -%}

@@ -14,7 +14,7 @@
 
 {% macro _segments_to_store(stored, run, summary) -%}
     {#- The steps up to `_all_segments`. -#}
-    {%- set names, one_row = stored.names, {'row_key': stored.names.row_key} -%}
+    {%- set names, one_row = stored.names, {'row_key': resequencer.text_with_content(stored.names)} -%}
     {%- if stored.message_id -%}
         {%- set id = resequencer.message_id_of(stored) -%}
         {%- set parts = 'if(isnull(' ~ id ~ '), null, ' ~ resequencer.numbered_struct(stored.message_id) ~ ')' -%}

@@ -43,6 +43,11 @@
     bigint(nullif(regexp_extract({{ row_key }}, '-c([0-9]+)', 1), ''))
 {%- endmacro %}
 
+{% macro text_with_content(names) -%}
+    {#- SQL over a stored row, for content_in_key. A row keeps its key when it follows an edit, so its facts then have the content. -#}
+    if(contains({{ names.last_run }}, '"-c'), {{ names.last_run }}, {{ names.row_key }})
+{%- endmacro %}
+
 {% macro run_fact_keys() -%}
     {#-
         The keys of `_last_run`. plan_of_run and loads_to_read describe the values, and also:
@@ -50,13 +55,15 @@
           text_parts   see with_key_kind
           override_us  the row's own bake time, if the call `has_overrides`
           timers_hash  see plan/idle_run.sql
+          content      see text_with_content
+          was_failure  whether the run has judged this failure again, because its input was corrected
     -#}
     {%- do return({
         'definition': 'definition', 'input_config_hash': 'reading', 'loaded_at_hash': 'loaded_at', 'clock_us': 'clock_us',
         'bake_us': 'bake_us', 'timers_from_us': 'timers_from_us', 'load_type': 'load_type',
         'input_checksum': 'input', 'model_rows': 'model_rows', 'row_count': 'rows', 'tiebreak_hash': 'tiebreak',
         'id': 'id', 'text_parts': 'text', 'has_overrides': 'overrides', 'override_us': 'override_us',
-        'proof': 'proof', 'timers_hash': 'timers',
+        'proof': 'proof', 'timers_hash': 'timers', 'is_restamped': 'restamped', 'content': 'content', 'was_failure': 'was_failure',
     }) -%}
 {%- endmacro %}
 
@@ -88,8 +95,8 @@
     contains({{ last_run }}, '"{{ resequencer.run_fact_keys().definition }}"')
 {%- endmacro %}
 
-{% macro with_stored_content(rule, row_key) -%}
-    {#- The same over the stored rows of final verdicts. The content of a row from release 0.8.0 or earlier is unknown, and so null. -#}
-    {%- if rule.is_sorted or rule.content_id -%}{%- do return(resequencer.with_content(rule, {})) -%}{%- endif -%}
-    {%- do return(dict(rule, content=resequencer.content_in_key(row_key))) -%}
+{% macro with_stored_content(rule, names) -%}
+    {#- with_content over the stored rows. The content is null in rows of release 0.8.0, and with a sort key also in those of 0.9.0. -#}
+    {%- if not resequencer.has_stored_content(rule) -%}{%- do return(resequencer.with_content(rule, {})) -%}{%- endif -%}
+    {%- do return(dict(rule, content=resequencer.content_in_key(resequencer.text_with_content(names)))) -%}
 {%- endmacro %}
