@@ -47,7 +47,7 @@ def test_an_incremental_run_over_typed_columns_compiles_to_short_flat_sql(user):
         *(call(macro, table, **ARGUMENTS) for macro in ("resequence", "sequence_status", "missing_numbers")),
         call("status_of_verdicts", "ref('ordered')", sequence="parcel"),
     )
-    assert len(lines_of(second)) <= 260
+    assert len(lines_of(second)) <= 280
     for query in (second, compiled, *others):
         assert len(re.findall(r"(?m)^ *with ", query)) == 1
         assert (

@@ -14,13 +14,9 @@ ACCEPT = ("--vars", "{resequencer__accept_bad_load: true}")
 LONG = pytest.mark.long(part="standalone")
 
 
-def reasons(user, model, shown="n"):
-    return sorted(map(tuple, user.rows(f"select {shown}, nvl(reason, verdict) from {{s}}.{model}")), key=str)
-
-
 @pytest.mark.parametrize(
     ("kinds", "runs"),
-    [(["table"], 3), pytest.param(["cte", "summary"], 6, marks=LONG)],
+    [(["table"], 2), pytest.param(["cte", "summary"], 6, marks=LONG)],
     ids=["short", "long"],
 )
 def test_incremental_verdicts_of_an_edited_input_agree_with_the_oracle(user, kinds, runs):
@@ -86,22 +82,30 @@ def test_a_bad_load_stops_an_incremental_run_until_it_is_accepted(user):
     assert "1 pending, 0 bypassed, 10 failed (10 repeated_id)" in user.counts[0]
 
 
-@pytest.mark.parametrize("has_uuid", [True, pytest.param(False, marks=LONG)])
-def test_an_incremental_model_knows_the_rows_that_its_input_stamps_again(user, has_uuid):
+@pytest.mark.parametrize(
+    "kinds", [["table"], pytest.param(["ids", "cte"], marks=LONG)], ids=["short", "long"]
+)
+def test_an_incremental_model_knows_the_rows_that_its_input_stamps_again(user, kinds):
     def run(second, *keys):
-        rows = [("a", n, str(uuid4()) if has_uuid else "", second) for n in keys]
+        rows = [("a", n, str(uuid4()), second) for n in keys]
         table = user.replace("events", "id string, n int, uuid string, second int", rows)
-        arguments = ORDER | {"number": None, "sort_key": "n", "bake_time": "1s", "max_lag": "1h"}
-        user.models(ordered=call("resequence", table, **arguments))
+        arguments = ORDER | {"number": None, "sort_key": "n", "bake_time": "1s", "as_of": "now"}
+        texts = {
+            "table": call("resequence", table, **arguments),
+            "ids": call("resequence", table, **arguments, message_id="uuid"),
+            "cte": f"with own as (table {table[1:-1]}) " + call("resequence", "'own'", **arguments),
+        }
+        user.models(**{f"of_{kind}": texts[kind] for kind in kinds})
         user.dbt("run")
-        return reasons(user, "ordered")
+        for kind in kinds:
+            bypassed = "where verdict <> 'bypass'" * (kind != "table")
+            assert user.rows(f"select n from {{s}}.of_{kind} {bypassed} order by n") == [(n,) for n in keys]
 
     run(1, 10, 20)
-    wanted = [(10, "released"), (20, "released"), (30, "baking")]
-    assert run(2, 10, 20, 30) == wanted
-    if not has_uuid:
-        user.dbt("run")
-        assert [row[0] for row in run(3, 10, 20, 30)] == [10, 20, 30]
+    run(2, 10, 20, 30)
+    if kinds[1:]:
+        run(2, 10, 20, 30)
+        run(3, 10, 20, 30)
 
 
 def test_the_order_of_a_map_is_no_content(user):

@@ -165,10 +165,12 @@ def test_incremental_final_verdicts_of_a_cte_a_prefix_and_changed_columns(user):
     land("5000000000 as order_id, 2 as version, struct('Oslo' as city, 150 as zip) as address, 1 as load_id, 'a' as verdict",
          "7, 2, struct('Oslo' as city, 150 as zip), 1, 'b'")  # fmt: skip
     table, arguments = f"'{user.schema}.events'", ARGUMENTS | {"prefix": "seq_"}
-    cte = f"with events as (select order_id, version, load_id, binary(verdict) as body from {user.schema}.events) "
+    cte = f"with events as (select order_id, version, load_id, binary(verdict) as body, 0 as helper from {user.schema}.events) "
+    # Spark 3.5 has no `except`.
+    kept = "*" if user.spark.version < "4" else "* except (helper)"
     user.models(
         of_table=merged_by("seq__row_key", on_schema_change="append_new_columns") + call("resequence", table, **arguments),
-        of_cte=merged_by("_row_key") + cte + f"select *, 1 as own from ({call('resequence', repr('events'), **ARGUMENTS)})",
+        of_cte=merged_by("_row_key") + cte + f"select {kept}, 1 as own from ({call('resequence', repr('events'), **ARGUMENTS)})",
         status="{{ config(materialized='ephemeral') }}" + call("status_of_verdicts", "ref('of_table')", sequence="order_id", end=3, prefix="seq_"),
     )  # fmt: skip
     user.dbt("run")

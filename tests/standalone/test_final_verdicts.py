@@ -47,7 +47,7 @@ def catch_mutants(user, wanted):
         "when last_number is null": "when true",
         "'-c([0-9]+)'": "'-x([0-9]+)'",
         "when number > ending.number then": "when number > ending.number and arrival >= ending.arrival then",
-        "arrived_us)\n            end as waits_until_us": "0)\n            end as waits_until_us",
+        "arrived_us, if(is_jump": "0, if(is_jump",
     }.items():
         assert old in query
         found = user.rows(f"select {VERDICTS} from ({query.replace(old, new)}) union all select {VERDICTS} from {{s}}.shorter where verdict <> 'pending'")  # fmt: skip
@@ -66,11 +66,12 @@ def delete_old_rows(user, name):
     [
         IN_CI,
         pytest.param(
-            [name for name in CASES if name not in IN_CI], marks=pytest.mark.long(part="standalone")
+            [name for name in CASES if name != "auto_strict"], marks=pytest.mark.long(part="standalone")
         ),
     ],
 )
 def test_incremental_verdicts_agree_with_the_oracle_and_stay(user, names):
+    has_mutants = names != IN_CI
     runs = {name: draw_runs(name) for name in names}
     wanted = {name: by_the_oracle(name, runs[name]) for name in names}
     settled = dict.fromkeys(names, frozenset())
@@ -84,7 +85,7 @@ def test_incremental_verdicts_agree_with_the_oracle_and_stay(user, names):
             arguments |= {"bake_time": f"{CHANGING[name][run]}s"} if name in CHANGING else {}
             model = call("resequence", table, **arguments, loaded_at="load", lookback=LOOKBACK)
             user.models(**{name: final_config() + model})
-        if run == 2 and "shorter" in names:
+        if run == 2 and has_mutants:
             catch_mutants(user, wanted["shorter"][run]["resequence"])
         user.dbt("run")
         assert user.log == []

@@ -133,5 +133,6 @@ def test_runs_read_only_new_loads_until_an_old_row_changes(user):
     assert run(land((2, 1, 1000))) == {"state"}, "the model finds a late commit among its newest loads"
     assert run(land((3, 1, 7))) == {"ordered", "state"}
     assert run("delete from {s}.one where id = 3", land((4, 1, 7))) == {"ordered", "state"}
-    assert stored() == [(id_, n, "released") for id_, n in [(1, 1), (1, 2), (2, 1), (2, 2), (3, 1), (4, 1)]]
+    released = [(id_, n, "released") for id_, n in [(1, 1), (1, 2), (2, 1), (2, 2), (3, 1)]]
+    assert stored() == [*released, (4, 1, "bypass")], "the row of 3 has moved to 4"
     assert user.rows("select id, n from {s}.state order by id") == [(1, 2), (2, 2), (3, 1), (4, 1), (9, 100)]

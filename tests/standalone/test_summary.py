@@ -184,8 +184,9 @@ class History:
         followed = f"id not in ({', '.join(map(repr, ['', *self.edited]))})"
         places = {row[0] for run in runs for row in run if row[1] not in self.edited}
         if "sort_key" in CALLS[name]:
-            keyed = [[(*row[:4], row[6]) for row in run] for run in runs]
+            keyed = [[(*row[:4], row[6], row[4:6]) for row in run] for run in runs]
             options = {"is_strict": False, "has_time_keys": True, "unique_ids": CALLS[name]["unique_ids"]}
+            options["body"] = lambda row: None if options["unique_ids"] else row[-1]
             verdicts = by_the_oracle(keyed, [2] * len(runs), **options)[len(runs) - 1]
         else:
             clocks = newest_clocks([[row[3] * SECOND for row in run] for run in runs], time.time() * SECOND)

@@ -72,7 +72,7 @@
             {{ resequencer.verdict_outcome(names.verdict, names.reason, names.settled_at, names.release_position) }} as stored_outcome
         )
     {%- endset -%}
-    with {{ resequencer.input_rows(table ~ ' where not ' ~ resequencer.is_other_version(names.reason), rule, stored_row) }}
+    with {{ resequencer.input_rows(table ~ ' where not ' ~ resequencer.is_other_version(names.reason, rule), rule, stored_row) }}
     {{ resequencer.typed_rows(rule) }}
     {{ resequencer.valid_rows(rule) }}
     {{ resequencer.judged_rows('_valid_rows', rule) }}

@@ -2,7 +2,7 @@
 
 {% macro check_kept_rows() -%}
     {#- Stops an incremental model whose text drops rows of the macro's result. -#}
-    {%- for select in resequencer._selects_around_call() -%}
+    {%- for select in resequencer.selects_around_call() -%}
         {%- set filters = modules.re.findall('\\b(where|limit)\\b(?!\\s+(?:true|1\\s*=\\s*1)\\s*(?:$|order\\b))', select.clauses) -%}
         {%- for clause in filters -%}{%- do resequencer._refuse_select('has a `' ~ clause ~ '`') -%}{%- endfor -%}
         {%- for join in select.joins -%}
@@ -19,17 +19,12 @@
         {%- set words = modules.re.findall('\\w+', sql | lower) -%}
         {%- do needed.extend(words if modules.re.fullmatch('[A-Za-z_]\\w*', sql) else words | select('in', of_input) | list) -%}
     {%- endfor -%}
-    {%- for select in resequencer._selects_around_call() -%}
+    {%- for select in resequencer.selects_around_call() -%}
         {%- for name in needed + of_input if name in select.omitted or (select.listed is not none and name not in select.listed) -%}
             {%- do resequencer._refuse_select('leaves out ' ~ name) if name in needed -%}
             {%- do resequencer._refuse_select('renames or converts ' ~ name) if name in select.used -%}
         {%- endfor -%}
     {%- endfor -%}
-{%- endmacro %}
-
-{% macro omitted_columns() -%}
-    {#- The names that the selects around the macro have after `except`. -#}
-    {%- do return(resequencer._selects_around_call() | map(attribute='omitted') | sum(start=[])) -%}
 {%- endmacro %}
 
 {% macro _refuse_select(fault, other_fix='') -%}
@@ -39,7 +34,7 @@
     ) -%}
 {%- endmacro %}
 
-{% macro _selects_around_call() -%}
+{% macro selects_around_call() -%}
     {%- if resequencer.model_is_bare_call() -%}{%- do return([]) -%}{%- endif -%}
     {%- set parts = resequencer._parts_in_parentheses(resequencer._sql_with_marked_call()) -%}
     {%- set ctes = dict(modules.re.findall('(\\w+)\\s+as\\s+#([0-9]+)', parts | join(' '))) -%}

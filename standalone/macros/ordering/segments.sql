@@ -38,9 +38,13 @@
             if({{ reason }} = 'before_start', try_add({{ start }}, {{ total }} - 1), null) as last_by_total,
 {%- endmacro %}
 
-{% macro is_other_version(reason) -%}
-    {#- SQL for whether another stored row stands for the same message, because the input was edited. Such a row is never judged again. -#}
-    ({{ reason }} in ('replaced', 'edited')) is true
+{% macro is_other_version(reason, rule={}) -%}
+    {#-
+        SQL for whether another stored row stands for the same message, because the input was edited. Such a row is never judged again.
+        With a sort key, only an edit makes a duplicate of a row without an id.
+    -#}
+    {%- set lacks_id = 'isnull(' ~ resequencer.message_id_of(rule) ~ ')' if rule.message_id else 'true' -%}
+    ({{ reason }} in ('replaced', 'edited'){{ ' or ' ~ reason ~ " = 'duplicate' and " ~ lacks_id if rule.is_sorted }}) is true
 {%- endmacro %}
 
 {% macro is_held(reason) -%}

@@ -15,33 +15,31 @@
     {%- if feed.faults -%}
         {%- set is_rebuilt = config.get('materialized') == 'table' and not resequencer.is_first_build() -%}
         {%- do return('check_in_query' if (is_later or is_rebuilt) and not resequencer.accepts_bad_load() else none) -%}
-    {%- elif resequencer.can_be_queried(feed.relation, [spec | string]) -%}
+    {%- elif resequencer.can_be_queried(feed.relation, [spec | string]) and not resequencer.has_pre_hook() -%}
         {%- do return('leave_out') -%}
     {%- endif -%}
     {%- do return('stop' if not is_later else 'leave_out' if resequencer.accepts_bad_load() else 'check_in_query') -%}
 {%- endmacro %}
 
-{% macro is_good_change(spec, feed) -%}
-    {#- SQL over unread_changes, or none if no row can be bad. A delete or a truncate is never left out for its text. -#}
-    {%- set faults = resequencer._faults_of_change(spec, feed) if feed.bad_rows and not feed.faults else [] -%}
-    {%- if not faults -%}{%- do return(none) -%}{%- endif -%}
-    case
-        {%- for fault in faults %}
-        when {{ fault.holds }} then
-        {%- if feed.bad_rows == 'stop' %} raise_error({{ fault.error }})
-        {%- elif fault.is_of_order %} if(is_deleted or is_truncate, raise_error({{ fault.error }}), false)
-        {%- else %} false
-        {%- endif %}
-        {%- endfor %}
-        else true
-    end
+{% macro handling_of_bad_rows(spec, feed) -%}
+    {#-
+        SQL over a row of unread_changes: the `stops`, which are branches of a `case`, and the conditions for the rows that are `left_out`.
+        A delete or a truncate is never left out for its text. Spark would move a stop in a `where` below the input's own filters.
+    -#}
+    {%- set stops, left_out = [], [] -%}
+    {%- for fault in (resequencer._faults_of_change(spec, feed) if feed.bad_rows and not feed.faults else []) -%}
+        {%- set holds = fault.holds ~ (' and (is_deleted or is_truncate)' if fault.is_of_order and feed.bad_rows != 'stop' else '') -%}
+        {%- do stops.append('when ' ~ holds ~ ' then raise_error(' ~ fault.error ~ ')') if feed.bad_rows == 'stop' or fault.is_of_order -%}
+        {%- do left_out.append(fault.holds ~ (' and not (is_deleted or is_truncate)' if fault.is_of_order else '')) -%}
+    {%- endfor -%}
+    {%- do return({'stops': stops, 'left_out': [] if feed.bad_rows == 'stop' else left_out}) -%}
 {%- endmacro %}
 
 {% macro _faults_of_change(spec, feed) -%}
     {%- set faults = [] -%}
     {%- for name in spec.key if resequencer.is_incremental_model() -%}
         {%- do faults.append({
-            'holds': 'row_key.' ~ resequencer.quoted_name(name) ~ ' is null and not is_truncate',
+            'holds': '_key.' ~ resequencer.quoted_name(name) ~ ' is null and not is_truncate',
             'error': resequencer.plain_text('The key column ' ~ name ~ ' is null, and a merge cannot match that. Filter or fill it.'),
         }) -%}
     {%- endfor -%}
@@ -79,6 +77,11 @@
     {%- set bad = resequencer.first_row('select count(*) as count, bit_xor(checksum) as checksum ' ~ bad_rows) -%}
     {%- if previous_run.runs and bad.count > resequencer.handful() -%}
         {%- do resequencer._stop_unless_accepted(resequencer.bad_loads_of_state(spec, feed, previous_run), bad) -%}
+    {%- elif not previous_run.runs and not resequencer.accepts_bad_load() -%}
+        {#- A table or a view is built from its whole input, so even a handful may be all that it has. -#}
+        {%- for row in run_query(resequencer.bad_loads_of_state(spec, feed, previous_run, handful=0)).rows[:1] -%}
+            {%- do exceptions.raise_compiler_error(resequencer.printable(row[0])) -%}
+        {%- endfor -%}
     {%- endif -%}
     {%- do resequencer.warn_of_input(
         resequencer.counted(bad.count, 'row is', 'rows are') ~ ' left out. ' ~ resequencer.printable(found[0][0])
@@ -97,18 +100,18 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro bad_loads_of_state(spec, feed, previous_run) -%}
+{% macro bad_loads_of_state(spec, feed, previous_run, handful=none) -%}
     {#- A query for an `error`. A run cannot tell its new rows from the others, unless it has a cursor. -#}
     {%- if feed.faults -%}{%- do return(resequencer._drifting_values(previous_run)) -%}{%- endif -%}
     {%- set cursor = previous_run.cursor.load -%}
     select {{ resequencer.bad_load_error('count(fault)', 'count(*)', 'min(fault)') }} as error
         from ({{ resequencer._rows_with_faults(spec, feed, previous_run) }})
-        lateral view explode(array('all', string(load))) counted as counted_load
+        lateral view explode(array('all'{{ ', string(load)' if handful is none }})) counted as counted_load
         {%- if cursor is not none %}
         where (load <= {{ cursor }}) is not true
         {%- endif %}
         group by counted_load
-        having count(fault) > {{ resequencer.handful() }} and 2 * count(fault) > count(*)
+        having count(fault) > {{ resequencer.handful() if handful is none else handful }} and 2 * count(fault) > count(*)
 {%- endmacro %}
 
 {% macro _drifting_values(previous_run) -%}
@@ -131,6 +134,7 @@
             )
             order by log desc limit 2000
         )
+
         select {{ resequencer.bad_load_error('count(*)', 'max(event_count)', 'min(fault)') }} as error
         from (
             select *, count(*) over (partition by newest) as event_count

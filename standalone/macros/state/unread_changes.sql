@@ -9,8 +9,10 @@
     {%- set schema_stops -%}
         {% if schema %}{{ resequencer.stop_at_changed_schema(spec, feed, previous_run, schema) }}{% endif %}
     {%- endset -%}
+    {%- set bad = resequencer.handling_of_bad_rows(spec, feed) if has_only_good_rows else {} -%}
     select
         *,
+        {{ 'case ' ~ bad.stops | join(' ') ~ ' else _key end' if bad.stops else '_key' }} as row_key,
         {%- if not feed.truncate_sort_key %}
         sort_key as truncate_sort_key,
         {%- endif %}
@@ -19,9 +21,9 @@
         {%- if is_converted %}select *, {{ feed.sortable_key }} as sort_key from ({% endif %}
         select
             {%- if schema_stops | trim %}
-            case {{ schema_stops }} else {{ key }} end as row_key,
+            case {{ schema_stops }} else {{ key }} end as _key,
             {%- else %}
-            {{ key }} as row_key,
+            {{ key }} as _key,
             {%- endif %}
             {{ feed.sort_key }} as {{ '_given' if is_converted else 'sort_key' }},
             {{ payload }} as payload,
@@ -52,8 +54,7 @@
             {{ resequencer.struct_or_null(feed.diagnostics) }} as diagnostics
         from {{ feed.unread_rows(feed, previous_run) }}
     ){{ ')' if is_converted }}
-    {%- set condition = resequencer.is_good_change(spec, feed) if has_only_good_rows %}
-    {%- if condition %}
-    where {{ condition }}
+    {%- if bad.left_out %}
+    where ({{ bad.left_out | join(' or ') }}) is not true
     {%- endif %}
 {%- endmacro %}

@@ -13,11 +13,12 @@
     {%- set place = rule.sequence + rule.key_parts -%}
     {%- set of_place, of_order = resequencer._named_in(names, place), resequencer._named_in(names, place + rule.tiebreak) -%}
     {%- set arrival = resequencer._named_in(names, [rule.arrived_at, rule.loaded_at]) -%}
+    {%- set checked = [rule.arrived_at != rule.loaded_at and rule.arrived_at, rule.is_last, rule.total] -%}
     {%- set kept, contents = of_order + resequencer._named_in(names, rule.message_id + rule.content_id), [] -%}
     {%- for name in names if name in kept or not (name in arrival or name.startswith('_')) -%}{%- do contents.append(name) -%}{%- endfor -%}
     {%- do return({
         'all': names,
-        'checked': resequencer._named_in(names, [rule.arrived_at != rule.loaded_at and rule.arrived_at, rule.is_last, rule.total]),
+        'checked': resequencer._named_in(names, checked) | reject('eq', rule.loaded_at) | list,
         'arrival': arrival,
         'unplaced': resequencer.columns_not_named_in(names, place + rule.message_id),
         'contents': contents,
@@ -33,6 +34,25 @@
     {%- set values = [] -%}
     {%- for name in names -%}{%- do values.append(row ~ resequencer.quoted_name(name)) -%}{%- endfor -%}
     {%- do return('string(struct(' ~ (values or [0]) | join(', ') ~ '))') -%}
+{%- endmacro %}
+
+{% macro has_keyed_payload(rule) -%}
+    {#- Whether the payload tells the messages apart in a sample of the model, as a primary key does. -#}
+    {%- set can_ask = resequencer.can_be_queried(this, rule.sequence + rule.key_parts) -%}
+    {%- if not (rule.columns.payload and can_ask) -%}{%- do return(false) -%}{%- endif -%}
+    {%- set names = resequencer.verdict_names(rule.prefix) -%}
+    {%- set query -%}
+        select count(distinct payload) = count(distinct payload, place)
+        from (
+            select {{ resequencer.text_of_columns(rule.columns.payload) }} as payload, {{ resequencer._hash_of_place(rule) }} as place
+            from {{ this }} where {{ names.verdict }} in ('released', 'pending') limit 10000
+        )
+    {%- endset -%}
+    {%- do return(run_query(query).rows[0][0]) -%}
+{%- endmacro %}
+
+{% macro _hash_of_place(rule) -%}
+    xxhash64(string(struct({{ (rule.sequence + [resequencer.number_of(rule, rule.number)]) | join(', ') }})))
 {%- endmacro %}
 
 {% macro edited_loads(relation, rule, stored, cursor, found, read_filter) -%}
@@ -56,16 +76,15 @@
 
     {%- set count = changed.changed_count -%}
     {#- A loader that continues from its last row repeats that one, which may be the whole of the last run. -#}
-    {%- set has_all = count == changed.row_count and (count > 1 or count == found.open.new_rows == 1) -%}
-    {%- set has_most = count > resequencer.handful() and 2 * count > changed.row_count -%}
-    {%- set is_restamped = (stored.is_restamped and lowest == cursor.load) or (is_all_new and (has_all or has_most)) -%}
+    {%- set has_most = 2 * count > changed.get('row_count', 0) and (count > 1 or found.open.new_rows == 1 or stored.is_restamped) -%}
+    {%- set is_restamped = (stored.is_restamped and lowest == cursor.load) or (is_all_new and has_most) -%}
     {%- do return({'ranges': ranges + changed.ranges, 'is_restamped': is_restamped}) -%}
 {%- endmacro %}
 
 {% macro _changed_rows(relation, rule, stored, cursor, read_filter, lowest, is_all_new) -%}
     {#- A query for the pending rows, and the settled ones below the `lowest` load, whose number the input has with other values. -#}
     {%- set names, value = resequencer.verdict_names(rule.prefix), resequencer.comparable_load(rule.loaded_at, cursor.type) -%}
-    {%- set place = 'xxhash64(string(struct(' ~ (rule.sequence + [resequencer.number_of(rule, rule.number)]) | join(', ') ~ ')))' -%}
+    {%- set place = resequencer._hash_of_place(rule) -%}
     {%- set checksum = 'xxhash64(' ~ resequencer.text_of_columns(rule.columns.all) ~ ')' -%}
     {%- set load = resequencer.load_number(rule.loaded_at, cursor.input_type) -%}
     {%- set compared = 'true' if rule.lookback == 'all' else cursor.unread_filter -%}

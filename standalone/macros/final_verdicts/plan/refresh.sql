@@ -26,9 +26,13 @@
 
     {%- set arguments = rule.sequence + rule.message_id + [rule.number, rule.arrived_at, rule.loaded_at] -%}
     {%- set can_ask = resequencer.can_be_queried(relation, arguments) -%}
-    {%- set stored = resequencer.table_to_compare(can_ask) -%}
+    {%- set stored = resequencer.table_to_compare(can_ask) ~ resequencer._without_replaced(names, types) -%}
     {%- set count = resequencer._count_of_expired_rows(relation, stored, identity) if identity else 'select count(*) from ' ~ stored -%}
     {%- do return({'rows': relation, 'guard': resequencer.check_refresh(count, can_ask, can_keep)}) -%}
+{%- endmacro %}
+
+{% macro _without_replaced(names, types) -%}
+    {%- do return(' where not ' ~ names.reason ~ " <=> 'replaced'" if names.reason in types else '') -%}
 {%- endmacro %}
 
 {% macro _check_no_row_rejected(names) -%}
@@ -109,7 +113,7 @@
             from {{ relation }}
             union all
             select 1, {{ names.verdict }} <> 'failure', {{ resequencer._numbered(identity) }}, {{ schema.stored_row }}
-            from {{ resequencer.replaced_rows() }}
+            from {{ resequencer.replaced_rows() }}{{ resequencer._without_replaced(names, types) }}
         ),
         _unmatched as (
             select *, sum(_sign) over ({{ same }}, xxhash64(string(struct({{ stored | join(', ') }})))

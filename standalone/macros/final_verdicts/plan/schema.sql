@@ -33,11 +33,7 @@
 
     {%- set stored_names = stored_types | list -%}
     {%- set of_input = resequencer.stored_input_columns(stored_types, names.values() | list, names.verdict, input_types or stored_names) -%}
-    {#- A column that was added later stands at the end. It is the CTE's, unless a select around the macro defines it. -#}
-    {%- for name in stored_names[stored_names.index(names.last_run) + 1 if of_input else 0:] if not input_types and name not in of_input -%}
-        {%- do of_input.append(name) if name not in names.values() and not resequencer.model_defines_column(name) -%}
-    {%- endfor -%}
-    {%- do of_input.extend(resequencer.omitted_columns() | reject('in', names.values() | map('lower') | list)) if not input_types -%}
+    {%- set of_input = of_input if input_types else resequencer._columns_of_cte(of_input, stored_names, names) -%}
     {%- set columns = resequencer.named_columns(input_types | list or of_input) -%}
     {%- do resequencer.check_lost_columns(of_input, stored_types, columns) -%}
 
@@ -79,6 +75,21 @@
         'checks': checks,
         'listed_names': columns | list if resequencer.has_pre_hook() or not input_types else [],
     }) -%}
+{%- endmacro %}
+
+{% macro _columns_of_cte(sure, stored_names, names) -%}
+    {#- The CTE has the stored columns that no select around the macro defines, and those that such a select leaves out. -#}
+    {%- set outer, columns = resequencer.selects_around_call(), sure | list -%}
+    {%- for name in stored_names[:stored_names.index(names.verdict)] if not sure -%}
+        {%- set is_in_outer = name | lower in outer | map(attribute='used') | sum(start=[]) -%}
+        {%- do columns.append(name) if not (is_in_outer and resequencer.model_defines_column(name)) -%}
+    {%- endfor -%}
+    {#- A column that was added later stands at the end. -#}
+    {%- for name in stored_names[stored_names.index(names.last_run) + 1:] if name not in columns -%}
+        {%- do columns.append(name) if not resequencer.model_defines_column(name) -%}
+    {%- endfor -%}
+    {%- set omitted = outer | map(attribute='omitted') | sum(start=[]) | reject('in', names.values() | map('lower') | list) -%}
+    {%- do return(columns | reject('in', names.values() | list) | list + omitted | list) -%}
 {%- endmacro %}
 
 {% macro _load_in_stored_type(plain_load, input_types, stored_types) -%}

@@ -20,6 +20,7 @@
             {%- endfor %}
             {%- if cursor.has_edits %}
             {{ resequencer._may_have_expired(rule, cursor) }}
+            {{ resequencer._is_restamped(cursor) }} as is_restamped,
             {%- endif %}
             {{ load }} as load_key
         from {{ rows }}
@@ -30,7 +31,7 @@
         -- Each stored row accounts for one input row with all its values. Among equal rows, a bypassed one is the first to be loose.
         select
             *,
-            {{ resequencer._with_same_payload(rule) if cursor.has_edits and rule.columns.payload else 'null' }} as same_payload,
+            {{ resequencer._with_same_payload(rule) if plan.has_keyed_payload else 'null' }} as same_payload,
             case
                 when stored is null then sum(if(stored is null, 1, -1)) over up_to > 0
                 {%- if cursor.has_edits %}
@@ -39,17 +40,17 @@
                 else count(stored) over up_to > count_if(stored is null) over equal
             end as is_loose
         from (
-            select *, struct(stored, sequence_key, number, load_key
+            select *, struct(stored, sequence_key, number, load_key, {{ 'message_id' if rule.message_id else '0' }} as id
                 {{- ', contents_hash, all_hash, may_have_expired, is_split' if cursor.has_edits }}) as facts
             from _hashed_rows
-            {%- if not cursor.has_edits or rule.columns.payload %}
+            {%- if not cursor.has_edits or plan.has_keyed_payload %}
             distribute by {{ 'payload_hash' if cursor.has_edits else 'sequence_key' }}
             {%- endif %}
         )
-        {%- set equal = 'partition by ' ~ ('payload_hash, ' if cursor.has_edits else '') ~ 'sequence_key, number, load_key, all_hash'
+        {%- set equal = 'partition by ' ~ ('payload_hash, ' if plan.has_keyed_payload else '') ~ 'sequence_key, number, load_key, all_hash'
             ~ ' order by stored is null, stored.reason is not null and stored.open_key is null' %}
         window
-            {%- if cursor.has_edits and rule.columns.payload %}
+            {%- if plan.has_keyed_payload %}
             alike as (partition by payload_hash),
             {%- endif %}
             equal as ({{ equal }} rows between unbounded preceding and unbounded following),
@@ -62,15 +63,16 @@
             *,
             case
                 when old is null or new is null then null
-                {%- if cursor.is_restamped %}
-                when not old.load_key <=> new.load_key and is_in_place then 'nothing'
-                {%- endif %}
                 when old.stored.open_key is not null and old.load_key <=> new.load_key then 'follow'
-                when is_in_place and old.load_key <=> new.load_key then 'nothing'
+                {%- if cursor.has_edits and rule.message_id %}
+                when loaded_again is not null and not old.id <=> new.id
+                    then if(old.load_key <=> new.load_key or is_restamped, 'bypass', 'new')
+                {%- endif %}
+                when is_in_place and {{ 'true' if cursor.is_restamped else 'old.load_key <=> new.load_key' }} then 'nothing'
                 {%- if cursor.has_edits %}
                 when is_in_place and old.contents_hash = new.contents_hash
                     then if(old.stored.open_key is null or old.may_have_expired, '{{ 'copy' if rule.is_sorted else 'new' }}', 'follow')
-                when old.stored.open_key is not null then 'replace'
+                when old.stored.open_key is not null then if(is_in_place or not old.may_have_expired, 'replace', 'new')
                 when not is_in_place and nvl(old.stored.reason, 'edited') in ('edited', 'duplicate') then 'bypass'
                 {%- endif %}
                 else 'new'
@@ -93,7 +95,8 @@
                 when stored is not null then if(edit = 'replace', 'replaced', fault)
                 when edit = 'copy' then 'duplicate'
                 -- A former copy is a new row, unless the row that it repeats has moved along with it.
-                when edit = 'bypass' and max(edit = 'bypass' and not old.stored.reason <=> 'duplicate') over same_number then 'edited'
+                when edit = 'bypass' and (is_in_place or max(edit = 'bypass' and not old.stored.reason <=> 'duplicate') over same_number)
+                    then 'edited'
                 else fault
             end as fault,
             {%- else %}
@@ -103,7 +106,7 @@
             stored is not null or takes_wait as goes_on,
             if(edit = 'follow', old.stored, stored) as stored
         from (
-            select *, (stored is null and edit in ('follow', 'replace') and is_in_place and fault is null
+            select *, (stored is null and edit in ('follow', 'replace') and is_in_place and old.id <=> new.id and fault is null
                 and ({{ resequencer.is_held('old.stored.reason') }} or old.stored.reason = 'awaiting_confirmation')) is true as takes_wait
             from ({{ edited }})
         )
@@ -115,6 +118,7 @@
         window same_number as (partition by sequence_key, number)
         {%- endif %}
     {%- endset %}
+
     _unsettled_rows as (
 
         select * from {{ resequencer.lateral_subquery(unsettled) }}
@@ -135,7 +139,7 @@
     } -%}
     {%- if not cursor.has_edits -%}{%- do return([of_values]) -%}{%- endif -%}
 
-    {%- set by_contents = 'true' if cursor.is_restamped else has_no_id if rule.is_sorted else 'false' -%}
+    {%- set place = ['sequence_key'] + ([] if id and rule.unique_ids is not false else ['number']) -%}
     {%- do return([
         {
             'name': 'moved', 'about': 'Only the sequence, the number or the id of a row has changed.', 'has_ranks': true,
@@ -146,13 +150,15 @@
             'name': 'moved_and_edited', 'about': 'The number and other values of an open row have changed, but not its arrival.',
             'keys': ['sequence_key', 'load_key', 'arrival_hash'], 'takes': is_open ~ ' and not (is_split or is_only_load)',
         },
-        {
-            'name': 'loaded_again', 'about': 'A row has come again in its place, with another load.', 'has_ranks': by_contents != 'false',
-            'keys': ['sequence_key', 'number'] + (['if(' ~ by_contents ~ ', contents_hash, null)'] if by_contents != 'false' else [])
-                + ([] if cursor.is_restamped else id),
-            'takes': '(' ~ by_contents ~ ' or ' ~ is_open ~ ')',
+        (id or not rule.is_sorted) and not cursor.is_restamped and {
+            'name': 'corrected', 'about': 'An open row has come again with another load.',
+            'keys': place + id, 'takes': is_open ~ (' and message_id is not null' if id else ''),
         },
-    ]) -%}
+        (rule.is_sorted or cursor.is_restamped) and {
+            'name': 'loaded_again', 'about': 'A row has come again in its place, with the same contents.', 'has_ranks': true,
+            'keys': ['sequence_key', 'number', 'contents_hash'], 'takes': 'not is_split',
+        },
+    ] | select | list) -%}
 {%- endmacro %}
 
 {% macro _paired_rows(matched, pairings, rule) -%}
@@ -192,8 +198,16 @@
 {% macro _compared_text(rule, cursor, role) -%}
     {#- An input that stamps its rows again may also give them new UUIDs. -#}
     {%- set text = resequencer.text_of_columns(rule.columns[role], 'input_row.') -%}
-    {%- if role != 'contents' or not cursor.is_restamped -%}{%- do return(text) -%}{%- endif -%}
-    regexp_replace({{ text }}, '[0-9a-f]{8}(-[0-9a-f]{4}){4}[0-9a-f]{8}', '')
+    {%- if role != 'contents' or not (cursor.is_restamped or rule.is_sorted) -%}{%- do return(text) -%}{%- endif -%}
+    {%- set without_uuids = 'regexp_replace(' ~ text ~ ", '[0-9a-f]{8}(-[0-9a-f]{4}){4}[0-9a-f]{8}', '')" -%}
+    {%- set is_stripped = 'true' if rule.message_id else resequencer._is_restamped(cursor) -%}
+    {{ {'true': without_uuids, 'false': text}.get(is_stripped, 'if(' ~ [is_stripped, without_uuids, text] | join(', ') ~ ')') }}
+{%- endmacro %}
+
+{% macro _is_restamped(cursor) -%}
+    {#- If the plan could not see the input, each input without an old load counts. -#}
+    {%- if cursor.is_fixed or cursor.load is none -%}{%- do return('true' if cursor.is_restamped else 'false') -%}{%- endif -%}
+    ({{ cursor.lowest }} > {{ cursor.load }}) is true
 {%- endmacro %}
 
 {% macro _may_have_expired(rule, cursor) -%}
@@ -201,7 +215,7 @@
     {%- set load = resequencer.load_number('load', cursor.input_type) -%}
     {%- set is_at_cursor = load ~ ' = ' ~ cursor.load if cursor.load is not none and rule.loaded_at == rule.arrived_at else 'false' -%}
             ({{ load }} < {{ cursor.lowest }}) is true as may_have_expired,
-            ({{ is_at_cursor if cursor.is_split else 'false' }} and {{ cursor.is_split or 'false' }}) is true as is_split,
+            ({{ is_at_cursor ~ ' and ' ~ cursor.is_split if cursor.is_split else 'false' }}) is true as is_split,
             ({{ is_at_cursor }} and {{ cursor.lowest }} = {{ cursor.load | tojson }}) is true as is_only_load,
 {%- endmacro %}
 

@@ -18,7 +18,7 @@
             ({{ given.reject or 'false' }}
             ) is true as is_rejected
         from {{ table }}
-        where {{ given.chosen }} and not {{ resequencer.is_other_version(names.reason) }}
+        where {{ given.chosen }} and not {{ resequencer.is_other_version(names.reason, rule) }}
 
     ),
 
