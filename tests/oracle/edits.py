@@ -77,7 +77,7 @@ class Model:
         if old and old.reason in PENDING + FAILED:
             if old.reason in PENDING and old.row.place == row.place and not row.fault:
                 new = replace(old, row=row)
-            if old.row.load == row.load:
+            if old.row.load == row.load or (old.row.place, old.row.amount) == (row.place, row.amount):
                 self.stored.remove(old)
             else:
                 old.reason = "replaced"
