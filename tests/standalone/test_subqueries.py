@@ -19,7 +19,7 @@ def models(user, table, **stored):
     order |= {
         "tiebreak": of("n + ZERO"),
         "message_id": of("n + ZERO"),
-        "as_of": of("timestamp_seconds(60 + ZERO)"),
+        "as_of": f"timestamp_seconds((select 60 * max(second) from {table[1:-1]}))",
     }
     numbers = order | {"number": of("n + ZERO"), "is_last": of("n < ZERO"), "total": of("ZERO")}
     state = {"key": "id", "order_by": of("string(n + ZERO)"), "columns": {"n": of("n + ZERO")}}
