@@ -323,7 +323,7 @@
         select *, {{ 'bake_us > 0 and ' if rule.overrides }}(
             number = lower_number or number > try_add({{ resequencer.first_not_null([
                 'lower_number', rule.start and 'try_subtract(' ~ rule.start ~ ', 1)'
-            ]) }}, {{ resequencer.longest_step() }}){{ " or stored.reason = 'awaiting_confirmation'" if earlier }}
+            ]) }}, {{ resequencer.longest_step() }}){{ " or goes_on and stored.reason = 'awaiting_confirmation'" if earlier }}
         ) is true as is_jump
         from (
             select *, {{ 'greatest(highest_released, ' if earlier }}max(if(rejection is null, number, null)) over lower{{ ')' if earlier }}
