@@ -190,3 +190,25 @@ def test_final_verdicts_with_a_sort_key_continue(opened, recipe):
     ]  # fmt: skip
     after = user.rows("select * from {s}.ordered")
     assert [row for row in before if row not in after] == []
+
+
+@pytest.mark.parametrize("names", [["latest"], pytest.param(["periods", "ordered"], marks=LONG)])
+def test_tables_with_text_and_maps_continue(opened, names):
+    user = opened(models.TEXT_ORDER)
+    assert user.rows("select note from {s}.latest where id = 1") == [("old",)]
+    new = [(2, "2026-01-31T12:30:00Z", "later", None, 2), (3, "2026-01-31T12:30:00+02:00", "ended", None, 2)]
+    user.replace("changes", models.TEXTS, [*models.KEPT_TEXTS, *new])
+    user.rows(
+        "insert into {s}.changes select id, at, note, map('b', 2, 'a', 1), 2 from {s}.changes where note = 'old'"
+    )
+    user.dbt("run", "--select", *names)
+    current = "periods where is_current" if "periods" in names else "latest"
+    assert user.rows(f"select id, note from {{s}}.{current} order by id") == [
+        (1, "new"),
+        (2, "later"),
+        (3, None),
+    ]
+    if "ordered" in names:
+        assert user.rows("select reason from {s}.ordered where verdict = 'bypass' and id = 1") == [
+            ("duplicate",)
+        ]

@@ -155,7 +155,31 @@ KEY_PARTS = sorted_verdicts(
     "key_parts", "42afa8c5", sort_key=["n", "binary(string(id))"], message_id="n", unique_ids=True
 )
 
+# This release ordered text by its bytes, so the older change of key 1 has won. It hashed a map in the order of its entries.
+TEXTS = "id int, at string, note string, tags map<string, int>, load int"
+KEPT_TEXTS = [
+    (1, "2026-01-31T12:00:00Z", "old", {"b": 2, "a": 1}, 1),
+    (1, "2026-01-31T12:00:00.500Z", "new", None, 1),
+]
+BY_TEXT = {
+    "key": "id",
+    "order_by": "at",
+    "columns": ["note"],
+    "loaded_at": "load",
+    "store": "delta",
+} | TRUNCATED
+TEXT_ORDER = Recipe(
+    "text_order",
+    NEWEST,
+    {"changes": (TEXTS, [*KEPT_TEXTS, (0, "2026-01-31T11:00:00Z", "truncate", None, 1), (2, "2026-01-31T14:00:00+02:00", "expired", None, 1)])},
+    {
+        "latest": call("latest_state", "'text_order.changes'", **BY_TEXT),
+        "periods": call("state_history", "'text_order.changes'", **BY_TEXT),
+        "ordered": call("resequence", "'text_order.changes'", sequence="at", number="id", start=1, arrived_at="timestamp_seconds(load)", store="delta"),
+    },
+)  # fmt: skip
+
 RECIPES = [
     STATE_FORMAT_1, TRUNCATED_FORMAT_1, DEBEZIUM_FORMAT_1, RESEQUENCE, STATE_FORMAT_2, UNTYPED_ORDER, FINAL_VERDICTS, SORT_KEY,
-    NEWEST_STATE, NEWEST_VERDICTS, KEY_PARTS,
+    NEWEST_STATE, NEWEST_VERDICTS, KEY_PARTS, TEXT_ORDER,
 ]  # fmt: skip
