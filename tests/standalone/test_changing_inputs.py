@@ -123,7 +123,7 @@ def test_an_incremental_model_takes_a_correction_or_stops(user):
     for said in (
         "no_number: No row of the input is valid",
         "no_load: No row has a load",
-        "latest: 1 row is left out. The key column id is null",
+        "latest: 1 row is left out. The cause of one: The key column id is null",
     ):
         assert said in "".join(user.log)
 

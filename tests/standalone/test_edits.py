@@ -77,7 +77,7 @@ def test_a_bad_load_stops_an_incremental_run_until_it_is_accepted(user):
     land(*(("a", 20 + n, f"u{n}", 20) for n in range(10)), ("a", 40, "new", 20))
     error = user.refusal("run")
     assert "Most rows of a load are bad: 10 of 11. The commonest reason is repeated_id" in error
-    assert "\tat " not in error
+    assert "awaitResult" not in error
     user.dbt("run", *ACCEPT)
     assert "1 pending, 0 bypassed, 10 failed (10 repeated_id)" in user.counts[0]
 

@@ -84,7 +84,7 @@
         {%- endfor -%}
     {%- endif -%}
     {%- do resequencer.warn_of_input(
-        resequencer.counted(bad.count, 'row is', 'rows are') ~ ' left out. ' ~ resequencer.printable(found[0][0])
+        resequencer.counted(bad.count, 'row is', 'rows are') ~ ' left out. The cause of one: ' ~ resequencer.printable(found[0][0])
     ) -%}
 {%- endmacro %}
 

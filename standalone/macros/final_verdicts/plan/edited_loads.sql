@@ -36,19 +36,23 @@
     {%- do return('string(struct(' ~ (values or [0]) | join(', ') ~ '))') -%}
 {%- endmacro %}
 
-{% macro has_keyed_payload(rule) -%}
-    {#- Whether the payload tells the messages apart in a sample of the model, as a primary key does. -#}
+{% macro reach_of_payload(rule) -%}
+    {#-
+        Where the payload tells the messages apart, as a primary key does: in the 'model', only in a 'sequence', or none.
+        A sample of the model decides. A few rows may differ by chance, so those must also have a column that is an id.
+    -#}
     {%- set can_ask = resequencer.can_be_queried(this, rule.sequence + rule.key_parts) -%}
-    {%- if not (rule.columns.payload and can_ask) -%}{%- do return(false) -%}{%- endif -%}
-    {%- set names = resequencer.verdict_names(rule.prefix) -%}
+    {%- if not (rule.columns.payload and can_ask) -%}{%- do return(none) -%}{%- endif -%}
     {%- set query -%}
-        select count(distinct payload) = count(distinct payload, place)
+        select count(distinct payload) as payloads, count(distinct payload, place) as messages
         from (
             select {{ resequencer.text_of_columns(rule.columns.payload) }} as payload, {{ resequencer._hash_of_place(rule) }} as place
-            from {{ this }} where {{ names.verdict }} in ('released', 'pending') limit 10000
+            from {{ this }} where {{ resequencer.verdict_names(rule.prefix).verdict }} in ('released', 'pending') limit 10000
         )
     {%- endset -%}
-    {%- do return(run_query(query).rows[0][0]) -%}
+    {%- set found = resequencer.first_row(query) -%}
+    {%- set has_id = rule.message_id or rule.content_id or modules.re.search('(?im)(^|_)(uu)?id$', rule.columns.payload | join('\n')) -%}
+    {%- do return(none if found.payloads < found.messages else 'model' if has_id or found.messages > 100 else 'sequence') -%}
 {%- endmacro %}
 
 {% macro _hash_of_place(rule) -%}

@@ -14,7 +14,7 @@
           is_guarded      whether the query must stop if no row is valid
           checks_load     whether the query must stop if most of its new rows are bad
           passed_us       see judged_rows
-          has_keyed_payload  see edited_loads.sql
+          payload_reach   see edited_loads.sql
           is_idle         whether the run has nothing to write. If it only `may_be_idle`, the query must find that out
           is_small        whether the run is known to have so few rows that one task is quickest
           timers_hash     see idle_run.sql
@@ -72,7 +72,7 @@
         'rule': rule,
         'is_guarded': stored.run == 0 and resequencer.is_incremental_model() and not is_checked,
         'checks_load': not is_idle and resequencer.may_have_bad_load(rule, cursor),
-        'has_keyed_payload': cursor.has_edits and resequencer.has_keyed_payload(rule),
+        'payload_reach': cursor.has_edits and resequencer.reach_of_payload(rule),
         'passed_us': stored.passed_us,
         'is_idle': is_idle,
         'may_be_idle': cursor.rereads and not (cursor.new_rows or cursor.is_split) and stored.pending_count

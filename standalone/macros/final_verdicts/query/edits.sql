@@ -23,7 +23,12 @@
             {{ resequencer._is_restamped(cursor) }} as is_restamped,
             {%- endif %}
             {{ load }} as load_key
+        {%- if cursor.has_edits %}
+        from (select *, {{ resequencer.load_number('load', cursor.input_type) }} as load_value,
+            {{ cursor.lowest }} as lowest_load from {{ rows }})
+        {%- else %}
         from {{ rows }}
+        {%- endif %}
 
     ),
 
@@ -31,7 +36,7 @@
         -- Each stored row accounts for one input row with all its values. Among equal rows, a bypassed one is the first to be loose.
         select
             *,
-            {{ resequencer._with_same_payload(rule) if plan.has_keyed_payload else 'null' }} as same_payload,
+            {{ resequencer._with_same_payload(rule, plan) if plan.payload_reach else 'null' }} as same_payload,
             case
                 when stored is null then sum(if(stored is null, 1, -1)) over up_to > 0
                 {%- if cursor.has_edits %}
@@ -43,14 +48,14 @@
             select *, struct(stored, sequence_key, number, load_key, {{ 'message_id' if rule.message_id else '0' }} as id
                 {{- ', contents_hash, all_hash, may_have_expired, is_split' if cursor.has_edits }}) as facts
             from _hashed_rows
-            {%- if not cursor.has_edits or plan.has_keyed_payload %}
+            {%- if not cursor.has_edits or plan.payload_reach %}
             distribute by {{ 'payload_hash' if cursor.has_edits else 'sequence_key' }}
             {%- endif %}
         )
-        {%- set equal = 'partition by ' ~ ('payload_hash, ' if plan.has_keyed_payload else '') ~ 'sequence_key, number, load_key, all_hash'
+        {%- set equal = 'partition by ' ~ ('payload_hash, ' if plan.payload_reach else '') ~ 'sequence_key, number, load_key, all_hash'
             ~ ' order by stored is null, stored.reason is not null and stored.open_key is null' %}
         window
-            {%- if plan.has_keyed_payload %}
+            {%- if plan.payload_reach %}
             alike as (partition by payload_hash),
             {%- endif %}
             equal as ({{ equal }} rows between unbounded preceding and unbounded following),
@@ -207,19 +212,18 @@
 {% macro _is_restamped(cursor) -%}
     {#- If the plan could not see the input, each input without an old load counts. -#}
     {%- if cursor.is_fixed or cursor.load is none -%}{%- do return('true' if cursor.is_restamped else 'false') -%}{%- endif -%}
-    ({{ cursor.lowest }} > {{ cursor.load }}) is true
+    (lowest_load > {{ cursor.load }}) is true
 {%- endmacro %}
 
 {% macro _may_have_expired(rule, cursor) -%}
     {#- Three columns on whether a stored row that the input lacks may simply have left it. plan/split_load.sql explains the second. -#}
-    {%- set load = resequencer.load_number('load', cursor.input_type) -%}
-    {%- set is_at_cursor = load ~ ' = ' ~ cursor.load if cursor.load is not none and rule.loaded_at == rule.arrived_at else 'false' -%}
-            ({{ load }} < {{ cursor.lowest }}) is true as may_have_expired,
+    {%- set is_at_cursor = 'load_value = ' ~ cursor.load if cursor.load is not none and rule.loaded_at == rule.arrived_at else 'false' -%}
+            (load_value < lowest_load) is true as may_have_expired,
             ({{ is_at_cursor ~ ' and ' ~ cursor.is_split if cursor.is_split else 'false' }}) is true as is_split,
-            ({{ is_at_cursor }} and {{ cursor.lowest }} = {{ cursor.load | tojson }}) is true as is_only_load,
+            ({{ is_at_cursor }} and load_value = lowest_load) is true as is_only_load,
 {%- endmacro %}
 
-{% macro _with_same_payload(rule) -%}
+{% macro _with_same_payload(rule, plan) -%}
     {#-
         SQL for the partner of a row that has moved, also under a new load. No further row may have their payload.
         The two share the sequence or the number. The stored row has not just expired.
@@ -236,8 +240,8 @@
                 )), two -> case
                     when two.old.may_have_expired or two.old.is_split or not two.old.stored.is_compared then null
                     when two.old.all_hash = two.new.all_hash then null
-                    when if(two.old.sequence_key <=> two.new.sequence_key, {{ is_successor }}, not two.old.number <=> two.new.number)
-                        then null
+                    when if(two.old.sequence_key <=> two.new.sequence_key, {{ is_successor }},
+                        {{ 'not two.old.number <=> two.new.number' if plan.payload_reach == 'model' else 'true' }}) then null
                     else if(stored is null, two.old, two.new)
                 end)[0], null)
 {%- endmacro %}

@@ -55,7 +55,8 @@
             struct({{ names.arrived_us }} as arrived_us, {{ resequencer._key_if_open(plan) }} as open_key, {{ names.reason }} as reason
                 {%- if cursor.has_edits %},
                 {{ names.verdict }} = 'pending' as is_pending,
-                ({{ cursor.unread_filter }}{{ resequencer._or_above_cursor(rule, cursor) }}) is true as is_compared
+                ({{ 'true' if cursor.open_loads else cursor.unread_filter }}{{ resequencer._or_above_cursor(rule, cursor) }})
+                    is true as is_compared
                 {%- endif %}) as stored,
             {{ schema.stored_row }} as input_row
         from {{ this }}

@@ -22,7 +22,8 @@
             ~ ' Convert another form in arrived_at, as with to_timestamp or timestamp_millis.',
         'undecodable': 'Its last flag or total ' ~ shown ~ ', but a flag must be a boolean, and a total a whole number from 0 on.',
         'repeated_id': 'An earlier row has its message_id, but another sort key. To allow that, ' ~ resequencer.way_to_allow_ids(),
-        'before_start': 'Its number ' ~ shown ~ ', but the call has no start, and so begins at 1. To bypass such rows, give start=1.',
+        'before_start': 'Its number ' ~ shown ~ ', but the call has no start. Give start=1 if that is right.'
+            ~ ' Another start needs a full refresh.',
         'edited': 'The input has given a stored row another sequence, ' ~ key ~ ' or id. It is not released a second time.',
         'awaiting_confirmation': 'Its number is more than {:,} above the others, so it waits until a row just above it arrives.'.format(
             resequencer.longest_step()

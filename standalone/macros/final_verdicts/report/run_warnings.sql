@@ -24,7 +24,7 @@
     {%- set found = resequencer._example_of(rows, rule, names, 'failure', commonest.reason) -%}
     {%- do return(
         resequencer.counted(failures | sum('row_count'), 'row has', 'rows have') ~ ' failed. The commonest reason is '
-        ~ commonest.reason ~ ', as in a row' ~ resequencer._of_sequence(found) ~ '. '
+        ~ commonest.reason ~ (', as in a row' if found.sequence else '') ~ resequencer._of_sequence(found) ~ '. '
         ~ resequencer.cause_of_failure(commonest.reason, found.value, rule)
     ) -%}
 {%- endmacro %}
