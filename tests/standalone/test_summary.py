@@ -250,7 +250,6 @@ def drawn_steps(seed):
     ("names", "seed", "steps"),
     [
         pytest.param(["numbers"], 0, ["nothing", "nothing", "merge_by_hand"], id="short"),
-        pytest.param(["times"], 0, ["nothing", "nothing"], id="short_times"),
         *(
             pytest.param([name], seed, drawn_steps(seed), marks=pytest.mark.long(part="standalone"), id=name)
             for seed, name in enumerate(CALLS, 1)

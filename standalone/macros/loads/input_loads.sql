@@ -20,7 +20,7 @@
             max(load) in {{ resequencer.loads_of_now() }} as is_time_of_query,
             max(load_type = 'time text') as is_time_text,
             count(*) as row_count,
-            count_if(is_bad) as bad_count,
+            count_if(is_bad{{ ' and load > ' ~ cursor.load if cursor.is_bad and cursor.load is not none }}) as bad_count,
             count(load) - count({{ resequencer.load_for_cursor('load', 'load_type') }}) as future_count,
             sum({{ resequencer.row_checksum(identity) }}) as checksum
         from (

@@ -9,7 +9,8 @@
     {%- for sql, convert in [(rule.is_last, resequencer.exact_boolean), (rule.total, resequencer.exact_bigint)] if sql -%}
         {%- do values.append('nvl2(' ~ sql ~ ', if(bigint(' ~ convert(sql, types.get(sql)) ~ ') >= 0, 1, null), 1)') -%}
     {%- endfor -%}
-    {%- if cursor.load is not none -%}
+    {#- This spares the old rows the conversions, unless it is one itself. -#}
+    {%- if cursor.load is not none and not resequencer.is_text_load(cursor.type) -%}
         {{ resequencer.comparable_load(rule.loaded_at, cursor.type) }} > {{ resequencer.load_literal(cursor.load, cursor.type) }} and
     {%- endif %} ({{ resequencer.lacks_sequence(rule.sequence, types) }} or isnull({{ values | join(') or isnull(') }}))
 {%- endmacro %}

@@ -30,23 +30,21 @@
 {% macro open_loads_in_query(relation, rule, stored, cursor) -%}
     {%- set names = resequencer.verdict_names(rule.prefix) -%}
     {%- set is_suspect = names.settled_run ~ ' is null' ~ (' or ' ~ names.run ~ ' = ' ~ stored.run if rule.is_sorted else '') -%}
-    {%- set ranges %}
-        -- A range has the loads with about the same distance from the cursor.
-        select
-            load_range, max(load) as high, min(if(sign > 0, load, null)) as input_low,
-            {{ resequencer.is_open_range('sign') }} as differs, max(is_suspect) as may_be_edited
-        from ({{ resequencer._rows_of_both(relation, rule, cursor, 'true', is_suspect) }})
-        group by load_range
-    {%- endset %}
+    _load_checksums as (
+
+        -- One row per input row and per stored row. A range has the loads with about the same distance from the cursor.
+        {{ resequencer._rows_of_both(relation, rule, cursor, 'true', is_suspect) }}
+
+    ),
+
     _open_loads as (
 
-        -- The ranges in which the input has other rows than the model, unless they have only expired.
-        select load_range, lowest_load
-        from {{ resequencer.lateral_subquery(
-            'select collect_list(struct(*)) as ranges, min(input_low) as lowest_load from (' ~ ranges ~ ')'
-        ) }}
-        lateral view inline(ranges) listed
-        where differs or may_be_edited or input_low is null and (high < lowest_load) is not true
+        -- The ranges in which the input has other rows than the model, unless they have only expired, and those of the pending rows.
+        select load_range
+        from _load_checksums
+        group by load_range
+        having {{ resequencer.is_open_range('sign') }}
+            or max(is_suspect) or max(sign) < 0 and (max(load) < {{ cursor.lowest }}) is not true
         {%- if cursor.is_split %} or load_range = 0{% endif %}
 
     ),

@@ -85,6 +85,20 @@
     {%- do return({'ranges': ranges + changed.ranges, 'is_restamped': is_restamped}) -%}
 {%- endmacro %}
 
+{% macro lowest_compared_load(cursor) -%}
+    {%- set has_limit = cursor.lookback != 'all' and cursor.load is not none -%}
+    {%- do return(cursor.load - resequencer.lookback_in(cursor.lookback, cursor.type, cursor.load) if has_limit else none) -%}
+{%- endmacro %}
+
+{% macro ranges_of_pending_rows(stored, cursor) -%}
+    {%- set ranges, lowest = [{'low': none}] if stored.has_pending_without_load else [], resequencer.lowest_compared_load(cursor) -%}
+    {%- for low in stored.pending_loads -%}
+        {%- set high = stored.pending_up_to if loop.last else low -%}
+        {%- do ranges.append({'low': [low, lowest] | reject('none') | max, 'high': high}) if lowest is none or high >= lowest -%}
+    {%- endfor -%}
+    {%- do return(ranges) -%}
+{%- endmacro %}
+
 {% macro _changed_rows(relation, rule, stored, cursor, read_filter, lowest, is_all_new) -%}
     {#- A query for the pending rows, and the settled ones below the `lowest` load, whose number the input has with other values. -#}
     {%- set names, value = resequencer.verdict_names(rule.prefix), resequencer.comparable_load(rule.loaded_at, cursor.type) -%}
@@ -93,10 +107,7 @@
     {%- set load = resequencer.load_number(rule.loaded_at, cursor.input_type) -%}
     {%- set compared = 'true' if rule.lookback == 'all' else cursor.unread_filter -%}
 
-    {%- set pending = [{'low': none}] if stored.pending_count else [] -%}
-    {%- for one in stored.pending_loads -%}
-        {%- do pending.append({'low': one, 'high': stored.pending_up_to if loop.last else one}) -%}
-    {%- endfor -%}
+    {%- set pending = resequencer.ranges_of_pending_rows(stored, cursor) -%}
     {%- set conditions = [read_filter] + resequencer.conditions_of_ranges(pending, rule.loaded_at, cursor.type) -%}
     select
         collect_list(if(read_count > 0, struct(low, high), null)) as ranges,

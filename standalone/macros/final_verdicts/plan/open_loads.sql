@@ -46,8 +46,7 @@
         {%- set range = resequencer.range_of_load(resequencer.load_number(rule.loaded_at, cursor.input_type), cursor.load) -%}
         {%- do cursor.update(
             unread_filter=range ~ ' in (select load_range from _open_loads)',
-            open_loads=resequencer.open_loads_in_query(relation, rule, stored, cursor),
-            lowest='(select max(lowest_load) from _open_loads)'
+            open_loads=resequencer.open_loads_in_query(relation, rule, stored, cursor)
         ) -%}
     {%- endif -%}
     {%- do return(cursor) -%}
@@ -55,7 +54,8 @@
 
 {% macro _edits_in_all_rows(relation, rule, cursor) -%}
     {%- set load = resequencer.load_number(rule.loaded_at, cursor.input_type) -%}
-    {%- do return({'has_edits': true, 'lowest': '(select min(' ~ load ~ ') from ' ~ relation ~ ' where ' ~ cursor.unread_filter ~ ')'}) -%}
+    {%- set rows = relation ~ ('' if rule.lookback == 'all' else ' where ' ~ cursor.unread_filter) -%}
+    {%- do return({'has_edits': true, 'lowest': '(select min(' ~ load ~ ') from ' ~ rows ~ ')'}) -%}
 {%- endmacro %}
 
 {% macro _with_first_loads(relation, rule, stored, cursor) -%}
@@ -104,11 +104,12 @@
 
     {%- set has_edits = not (history and history.has_only_gained) -%}
     {%- set edited = resequencer.edited_loads(relation, rule, stored, cursor, found, filter) if has_edits else {'ranges': []} -%}
-    {%- set filter = 'true' if edited.is_restamped
-        else resequencer._with_ranges(above ~ limit, open.ranges + edited.ranges, rule, cursor) -%}
+    {%- set ranges = open.ranges + edited.ranges -%}
+    {%- set rereads = ranges | length > 0 or open.has_stored_above or edited.get('is_restamped', false) -%}
+    {%- set ranges = ranges + resequencer.ranges_of_pending_rows(stored, cursor) if has_edits and rereads else ranges -%}
+    {%- set filter = 'true' if edited.is_restamped else resequencer._with_ranges(above ~ limit, ranges, rule, cursor) -%}
 
     {#- If the arrival is the load, the query need not look for the clock. -#}
-    {%- set rereads = filter != above ~ limit or open.has_stored_above -%}
     {%- set shows_clock = limit and not rereads and rule.loaded_at == rule.arrived_at and cursor.type == 'timestamp' -%}
     {%- do return(dict(
         moved,

@@ -4,7 +4,7 @@
           least_clock_us  the clock that as_of or max_lag gives, if that is known before the query
           highest_load    the highest load among the run's rows
           pending_count   the number of pending rows. `reopened_count` has those that judge_again has made pending
-          pending_loads   their lowest 20 loads. `pending_up_to` is their highest load
+          pending_loads   their lowest 20 loads. `pending_up_to` is their highest load, and `has_pending_without_load` covers the rest
           passed_us       the newest of their arrivals that is not in the future. `has_passed` says whether one of those is unjudged
     -#}
     {%- do resequencer._check_stored_arguments(relation, rule, types) if names.last_run in types -%}
@@ -20,6 +20,7 @@
         'highest_load': 'max(' ~ load ~ ')',
         'pending_loads': 'slice(sort_array(collect_set(' ~ if_pending ~ ', ' ~ load ~ ', null))), 1, 20)',
         'pending_up_to': 'max(' ~ if_pending ~ ', ' ~ load ~ ', null))',
+        'has_pending_without_load': 'count_if(' ~ names.settled_run ~ ' is null and isnull(' ~ load ~ ')) > 0',
         'passed_us': 'max(' ~ if_pending ~ ' and ' ~ names.arrived_us ~ ' <= unix_micros(now()), ' ~ names.arrived_us ~ ', null))',
         'has_passed': 'count_if(' ~ names.reason ~ " = 'after_clock' and " ~ names.arrived_us ~ ' <= unix_micros(now())) > 0',
     }) -%}

@@ -40,13 +40,13 @@
             case
                 when stored is null then sum(if(stored is null, 1, -1)) over up_to > 0
                 {%- if cursor.has_edits %}
-                when not stored.is_compared or stored.reason = 'replaced' then false
+                when not is_compared or stored.reason = 'replaced' then false
                 {%- endif %}
                 else count(stored) over up_to > count_if(stored is null) over equal
             end as is_loose
         from (
             select *, struct(stored, sequence_key, number, load_key, {{ 'message_id' if rule.message_id else '0' }} as id
-                {{- ', contents_hash, all_hash, may_have_expired, is_split' if cursor.has_edits }}) as facts
+                {{- ', contents_hash, all_hash, may_have_expired, is_split, is_compared' if cursor.has_edits }}) as facts
             from _hashed_rows
             {%- if not cursor.has_edits or plan.payload_reach %}
             distribute by {{ 'payload_hash' if cursor.has_edits else 'sequence_key' }}
@@ -216,8 +216,9 @@
 {%- endmacro %}
 
 {% macro _may_have_expired(rule, cursor) -%}
-    {#- Three columns on whether a stored row that the input lacks may simply have left it. plan/split_load.sql explains the second. -#}
+    {#- Columns on whether a stored row without an input row may simply be unread, or have left it. See plan/split_load.sql. -#}
     {%- set is_at_cursor = 'load_value = ' ~ cursor.load if cursor.load is not none and rule.loaded_at == rule.arrived_at else 'false' -%}
+            (load_value < {{ resequencer.lowest_compared_load(cursor) | tojson }}) is not true as is_compared,
             (load_value < lowest_load) is true as may_have_expired,
             ({{ is_at_cursor ~ ' and ' ~ cursor.is_split if cursor.is_split else 'false' }}) is true as is_split,
             ({{ is_at_cursor }} and load_value = lowest_load) is true as is_only_load,
@@ -238,7 +239,7 @@
                     first(if({{ is_old }}, facts, null), true) over alike as old,
                     first(if(stored is null, facts, null), true) over alike as new
                 )), two -> case
-                    when two.old.may_have_expired or two.old.is_split or not two.old.stored.is_compared then null
+                    when two.old.may_have_expired or two.old.is_split or not two.old.is_compared then null
                     when two.old.all_hash = two.new.all_hash then null
                     when if(two.old.sequence_key <=> two.new.sequence_key, {{ is_successor }},
                         {{ 'not two.old.number <=> two.new.number' if plan.payload_reach == 'model' else 'true' }}) then null

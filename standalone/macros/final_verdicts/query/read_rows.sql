@@ -54,9 +54,7 @@
             {%- endif %}
             struct({{ names.arrived_us }} as arrived_us, {{ resequencer._key_if_open(plan) }} as open_key, {{ names.reason }} as reason
                 {%- if cursor.has_edits %},
-                {{ names.verdict }} = 'pending' as is_pending,
-                ({{ 'true' if cursor.open_loads else cursor.unread_filter }}{{ resequencer._or_above_cursor(rule, cursor) }})
-                    is true as is_compared
+                {{ names.verdict }} = 'pending' as is_pending
                 {%- endif %}) as stored,
             {{ schema.stored_row }} as input_row
         from {{ this }}
@@ -92,14 +90,6 @@
     {%- set is_failure = ' or ' ~ names.verdict ~ " = 'failure' and " ~ names.reason ~ " <> 'rejected'" -%}
     if({{ names.settled_run }} is null{{ is_failure if plan.cursor.has_edits and resequencer.can_correct_failures(names) }},
                 {{ names.row_key }}, null)
-{%- endmacro %}
-
-{% macro _or_above_cursor(rule, cursor) -%}
-    {#- The input has no row above the newest load that the plan has seen. -#}
-    {%- if cursor.is_fixed and cursor.load is not none %}
-                    or {{ resequencer.comparable_load(rule.loaded_at, cursor.type) }}
-                        > {{ resequencer.load_literal(cursor.load, cursor.type) }}
-    {%- endif -%}
 {%- endmacro %}
 
 {% macro _new_arrivals(plan) -%}
