@@ -4,7 +4,7 @@
 {%- endmacro %}
 
 {% macro is_first_build() -%}
-    {#- Whether this run creates the model anew. Such a run checks the call, and a later one only its rows. -#}
+    {#- Whether this run is the first one or a full refresh. Such a run checks the call, and a later one checks only its rows. -#}
     {%- do return(not resequencer.is_building() or should_full_refresh() or load_relation(this) is none) -%}
 {%- endmacro %}
 
