@@ -72,7 +72,8 @@ checked as (
             when not {{ occupies_number() }} then null
             when not is_orderable or (rejected_as is not null and not is_doubtful) then rejected_as
             {%- if groups_without_start() %}
-            when position < start_position and sequence_number = 0 and order_group in {{ sql_texts(groups_without_start()) }}
+            when
+                position < start_position and sequence_number = 0 and order_group in {{ sql_texts(groups_without_start()) }}
                 and (select batch.previous from batch) is null
                 then raise_error({{ missing_start_error() }})
             {%- endif %}
