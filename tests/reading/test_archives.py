@@ -74,6 +74,12 @@ def test_a_packed_member_fails_with_its_cause(pack, name, cause):
     assert fault.endswith(f"/a/{name})")
 
 
+@pytest.mark.parametrize("second", [zipped({"b": ONE}), zipped({"b": ONE})[:-30], zipped({})], ids=len)
+def test_joined_zip_archives_are_a_failure(second):
+    (failure,) = taken(zipped({"a": ONE}) + second, settings_of("csv"))[1]
+    assert "several zip archives" in failure.fault
+
+
 def test_a_missing_library_is_no_damage(monkeypatch):
     monkeypatch.setitem(sys.modules, "openpyxl", None)
     with pytest.raises(ImportError):

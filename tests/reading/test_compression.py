@@ -6,6 +6,7 @@ import random
 from functools import partial
 
 import pytest
+from compression import zstd
 from tests.oracle.examples import TIMES
 from tests.reading.files import file_of, settings_of
 from tests.support.packing import PACKERS
@@ -65,3 +66,10 @@ def test_a_line_end_after_a_damaged_member_does_not_make_it_truncated(end):
     for at in range(10, len(member) - 8):
         texts, _ = read(member[:at] + bytes([member[at] ^ 1]) + member[at + 1 :] + end)
         assert texts in ([], LINES)
+
+
+def test_a_large_zstd_window_is_named():
+    packer = zstd.ZstdCompressor(options={zstd.CompressionParameter.window_log: 30})
+    texts, (fault,) = read(packer.compress(TEXT) + packer.flush())
+    assert texts == []
+    assert "window is larger than 128 MiB" in fault

@@ -23,6 +23,7 @@ Skipped = list[tuple[str, str]]
 _Member = tuple[str, int, Iterator[bytes]]
 
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06")
+_LONGEST_ZIP_END = 22 + (1 << 16)
 
 
 def is_archive(file: File) -> bool:
@@ -45,11 +46,20 @@ def texts_of(file: File, settings: Settings, skipped: Skipped | None = None) -> 
         yield from _member_texts(_tar_members(file), file.limit, settings, skipped)
     else:
         with file.opened() as stream, _reading("zip archive"), zipfile.ZipFile(stream) as archive:
+            _check_is_alone(archive, file)
             if "xl/workbook.xml" not in archive.namelist():
                 members = ((one.filename, one.file_size, _verified(archive, one)) for one in archive.filelist)
                 yield from _member_texts(members, file.limit, settings, skipped)
             elif not settings.earlier_filters:
                 yield "first sheet", _sheet(file, archive, settings, skipped)
+
+
+def _check_is_alone(archive: zipfile.ZipFile, file: File) -> None:
+    """zipfile reads only the last whole archive of a file, and ignores the bytes around it."""
+    start = min((member.header_offset for member in archive.filelist), default=archive.start_dir)
+    end = b"".join(file.chunks(file.size - _LONGEST_ZIP_END)).rpartition(_ZIP[1])[2]
+    if start or _ZIP[0] in end:
+        raise BrokenFileError("it has several zip archives. Fix: land each as its own file")
 
 
 def _member_texts(

@@ -67,6 +67,8 @@ def measure(compression: str, unpacked: Iterator[bytes], tail: bytes, limit: int
     except DAMAGE as error:
         if str(error).startswith("Not a gzipped file"):
             return size, "other bytes follow its gzip data"
+        if "requires too much memory" in str(error):
+            return 0, "its zstd window is larger than 128 MiB. Fix: compress it without --long"
         if isinstance(error, EOFError) and not (compression == "gzip" and _has_trailer(tail, size)):
             return size, f"its {compression} data is truncated"
         return 0, f"its {compression} data is corrupt or truncated"

@@ -74,8 +74,8 @@ class Row(NamedTuple):
     is_open: bool
 
 
-def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int) -> Iterator[Row]:
-    """Yield the rows. A row that is longer than the limit has no cells."""
+def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int, width: int = 1) -> Iterator[Row]:
+    """Yield the rows. A row that is longer than the limit has no cells. A full row has `width` cells."""
     csv.field_size_limit(2**31 - 1)
     feed = _Feed(lines, dialect, limit)
     reader = csv.reader(
@@ -102,8 +102,11 @@ def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int) -> Iterator[Row
         try:
             cells = next(reader)
         except csv.Error as error:
-            may_be_in_cell = bool(dialect.quote)
-            yield feed.faulty_row(str(error))
+            if feed.is_in_oversized_cell(str(error), width):
+                yield feed.oversized_row()
+            else:
+                may_be_in_cell = bool(dialect.quote)
+                yield feed.faulty_row(str(error))
             continue
         if len(feed.taken) > 1:
             text, end = feed.text(), feed.taken[-1][2]
@@ -169,13 +172,29 @@ class _Feed:
     def text(self) -> str:
         return "".join(text + end for _, text, end in self.taken[:-1]) + self.taken[-1][1]
 
+    def is_in_oversized_cell(self, error: str, width: int) -> bool:
+        """Whether a quoted cell has reached the limit. After a stray quote, most lines are full rows."""
+        rows = sum(text.count(self._dialect.separator) >= width - 1 for _, text, _ in self.taken[1:])
+        return error == _UNCLOSED and self._size > self._limit and 2 * rows < len(self.taken) - 1
+
+    def oversized_row(self) -> Row:
+        """Skip to the line that closes the row's last quoted cell."""
+        dialect, is_open = self._dialect, True
+        while is_open and (line := self._next_line()):
+            text = line[1] if dialect.escape == dialect.quote else dialect.in_rfc_4180(line[1], True)
+            is_open = text.count(dialect.quote) % 2 == 0
+        return Row(self.taken[0][0], self.text(), [], self._too_long(), is_open or not (line and line[2]))
+
+    def _too_long(self) -> str:
+        return f"a quoted cell does not end within {self._limit:,} characters (max_record_size)"
+
     def faulty_row(self, error: str) -> Row:
         """Only the first line is faulty. The lines after it are read again."""
         (number, text, end), *others = self.taken
         self._again.extendleft(reversed(others))
         self._single_before = max(self._single_before, self.taken[-1][0])
         if error == _UNCLOSED and self._size > self._limit:
-            fault = f"a quoted cell does not end within {self._limit:,} characters (max_record_size)"
+            fault = self._too_long()
         elif error == _UNCLOSED or others:
             fault = NO_CLOSING_QUOTE
         else:
