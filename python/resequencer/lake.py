@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import unquote
 
+from resequencer.dbt_variables import from_environment
 from resequencer.processing.errors import ProcessorError
 
 if TYPE_CHECKING:
@@ -24,8 +25,8 @@ def lake_of_profile(project: Path, profiles: Path | None, target: str | None) ->
 
     Args:
         project: the folder of dbt_project.yml.
-        profiles: the folder of profiles.yml. None means the project folder, or else dbt's default.
-        target: the profile's target. None means its default target.
+        profiles: the folder of profiles.yml. None means that of `profiles_folder`.
+        target: the profile's target. None means that of dbt's variable, or else the default target.
 
     Raises:
         ProcessorError: the target does not provide a Spark session.
@@ -83,10 +84,11 @@ def _is_delta_table(spark: SparkSession, folder: str) -> bool:
 
 
 def profiles_folder(project: Path, given: Path | None) -> Path:
-    """The folder of profiles.yml: the given one, else the project's, else dbt's default."""
+    """The folder of profiles.yml: the given one, that of dbt's variable, the project's, or dbt's default."""
     from dbt.cli.resolvers import default_profiles_dir
 
-    return given or (project if (project / "profiles.yml").is_file() else Path(default_profiles_dir()))
+    default = project if (project / "profiles.yml").is_file() else default_profiles_dir()
+    return Path(given or from_environment("profiles_dir") or default)
 
 
 def load_credentials(
@@ -106,6 +108,7 @@ def load_credentials(
     # dbt's own commands start with the same setup.
     set_invocation_context(os.environ)
     set_from_args(Namespace(PROFILES_DIR=str(profiles_folder(project, profiles))), None)
+    profile, target = profile or from_environment("profile"), target or from_environment("target")
     return load_profile(str(project), variables or {}, profile, target).credentials
 
 

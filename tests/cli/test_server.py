@@ -137,5 +137,7 @@ def test_only_the_embedded_lake_is_served(monkeypatch):
     monkeypatch.chdir(ROOT)
     adapters = {"embedded": "sparksession", "plain": "spark", "connect": None, "thrift": None, "typo": None}
     assert {target: embedded_adapter(None, target) for target in adapters} == adapters
+    monkeypatch.setenv("DBT_ENGINE_TARGET", "plain")
+    assert embedded_adapter(None, None) == "spark"
     monkeypatch.setenv("DBT_PROFILE", "production")
     assert embedded_adapter(None, "embedded") is None

@@ -26,14 +26,8 @@ class OpenLake(NamedTuple):
 
 def add_profile_options(parser: argparse.ArgumentParser) -> None:
     """Add the options that choose a lake."""
-    parser.add_argument("--target", default=os.environ.get("DBT_TARGET"), help="the target in profiles.yml")
-    parser.add_argument(
-        "--profiles-dir",
-        type=Path,
-        default=os.environ.get("DBT_PROFILES_DIR"),
-        metavar="FOLDER",
-        help="the folder of profiles.yml",
-    )
+    parser.add_argument("--target", help="the target in profiles.yml")
+    parser.add_argument("--profiles-dir", type=Path, metavar="FOLDER", help="the folder of profiles.yml")
 
 
 def profile_arguments(given: argparse.Namespace) -> list[str]:

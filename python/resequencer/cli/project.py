@@ -49,13 +49,13 @@ def _starts_java(for_dbt: Sequence[str]) -> bool:
 
     common = common_arguments(for_dbt)
     given = dict(zip(common[::2], common[1::2], strict=True))
-    profiles = given.get("--profiles-dir", os.environ.get("DBT_PROFILES_DIR"))
+    profiles = given.get("--profiles-dir")
     try:
         credentials = load_credentials(
             Path(given.get("--project-dir", "")),
             Path(profiles) if profiles else None,
-            given.get("--target", os.environ.get("DBT_TARGET")),
-            given.get("--profile", os.environ.get("DBT_PROFILE")),
+            given.get("--target"),
+            given.get("--profile"),
             yaml.safe_load(given.get("--vars", "{}")),
         )
     except DbtBaseException, yaml.YAMLError:

@@ -21,7 +21,7 @@ _FILE = "server.json"
 _USERS = "server-users.lock"
 _ALIVE = "server.lock"
 _START_SECONDS = 180
-_SELECTORS = ("RESEQUENCER_SCHEMA", "RESEQUENCER_TARGET", "DBT_TARGET", "DBT_PROFILE", "DBT_PROFILES_DIR")
+_SELECTORS = re.compile(r"RESEQUENCER_(SCHEMA|TARGET)|DBT_\w*(TARGET|PROFILE|PROFILES_DIR)")
 _asking = Lock()
 _held: set[Path] = set()
 
@@ -33,7 +33,7 @@ def default_home() -> Path:
 
 def profile_selection() -> dict[str, str]:
     """The environment variables that choose the target and its schema."""
-    return {name: os.environ[name] for name in _SELECTORS if name in os.environ}
+    return {name: value for name, value in os.environ.items() if _SELECTORS.fullmatch(name)}
 
 
 @dataclass(frozen=True)

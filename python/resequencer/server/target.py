@@ -8,9 +8,10 @@ import yaml
 from jinja2 import TemplateError
 from jinja2.sandbox import SandboxedEnvironment
 
+from resequencer.dbt_variables import from_environment
 from resequencer.server.discovery import default_home
 
-_CHOOSES_OTHERWISE = re.compile("DBT_(PROFILE|PROJECT_DIR|ENGINE_(PROFILE|PROFILES_DIR|PROJECT_DIR|TARGET))")
+_CHOOSES_OTHERWISE = re.compile(r"DBT_\w*(PROFILE|PROJECT_DIR)")
 
 
 def embedded_adapter(profiles: Path | None, target: str | None) -> str | None:
@@ -28,7 +29,9 @@ def lacks_catalog(profiles: Path | None, target: str | None) -> bool:
 def _embedded_target(profiles: Path | None, target: str | None) -> tuple[str, Path] | None:
     if any(map(_CHOOSES_OTHERWISE.fullmatch, os.environ)):
         return None
-    folder = profiles or (Path() if Path("profiles.yml").is_file() else Path.home() / ".dbt")
+    default = Path() if Path("profiles.yml").is_file() else Path.home() / ".dbt"
+    folder = Path(profiles or from_environment("profiles_dir") or default)
+    target = target or from_environment("target")
     try:
         name = yaml.safe_load(Path("dbt_project.yml").read_bytes())["profile"]
         profile = yaml.safe_load((folder / "profiles.yml").read_bytes())[_rendered(name)]

@@ -17,7 +17,8 @@
     {%- if execute and not command -%}
         {%- do exceptions.raise_compiler_error('dbt ' ~ dbt_version ~ ' does not say whether this run has --sample. Fix: use dbt 1.') -%}
     {%- endif -%}
-    {%- do return(modules.re.search(' --(sample|empty)\\b', command or '') is not none or env_var('DBT_SAMPLE', '') != '') -%}
+    {%- do return(modules.re.search(' --(sample|empty)\\b', command or '') is not none
+        or env_var('DBT_ENGINE_SAMPLE', '') ~ env_var('DBT_SAMPLE', '') != '') -%}
 {%- endmacro %}
 
 {% macro configured_key() -%}
