@@ -12,6 +12,7 @@
           is_idle                     nothing is new or due, and the order groups are unchanged, so nothing is decided
           is_rebuild                  --full-refresh
           has_closed                  closed sequences exist
+          arrivals_proof              see survey_table
           looks_back                  rows of a table were found at or below the cursor
                                       (find_late_rows adds further fields)
     -#}
@@ -97,8 +98,11 @@
     {#- Extends the ranges of `batch`. Returns {arrivals, inputs}, each in the form of newest_arrival. -#}
     {#- A rebuild reads all earlier arrivals again, so they count towards its size. -#}
     {%- set seen = {} if batch.is_rebuild else last -%}
+    {#- With subscriptions, the MessageBox checks the table's old rows. -#}
+    {%- set looks_back = settings().arrivals_relation is not none and not has_subscriptions() -%}
+    {%- set after = seen.get('arrivals_to') -%}
     {%- set new = {
-        'arrivals': newest_arrival(arrivals, seen.get('arrivals_to')),
+        'arrivals': survey_arrivals(after, seen.get('arrivals_proof')) if looks_back else newest_arrival(arrivals, after),
         'inputs': newest_input(inputs, seen.get('inputs_to')),
     } -%}
 
@@ -106,7 +110,7 @@
         'arrivals_to': ([new.arrivals.intake, batch.arrivals_to] | reject('none') | list or [none]) | max,
         'inputs_to': ([new.inputs.intake, batch.inputs_to] | reject('none') | list or [none]) | max,
     }) -%}
-    {%- do batch.update(find_late_rows(batch)) -%}
+    {%- do batch.update(find_late_rows(batch, new.arrivals) if looks_back else {'found': 0}) -%}
     {%- if batch.get('newest_found_us') and batch.newest_found_us > batch.clock_us and clock_choice() == 'newest' -%}
         {%- do batch.update(clock_us=batch.newest_found_us) -%}
         {%- do context.update({'_resequencer_bake_periods': bake_periods(model_relation('resequencer__ledger'), batch)}) -%}
@@ -158,7 +162,7 @@
     {%- set own = batches[0] -%}
     {%- set is_carried = number == 1 or (batches | length > 1 and batches[1].batch_group == number - 1) -%}
     {%- do _check_batch_can_be_shown(number, is_carried, has_previous=batches | length > 1) -%}
-    {%- set has_finds = _ledger_has_finds() -%}
+    {%- set has_finds = has_recorded_late_rows(ledger_relation()) -%}
 
     {#- Use the bake times of that batch. -#}
     {%- set bake_times = dict(fromjson(own.order_groups).items() | selectattr('1.auto')) -%}
@@ -185,7 +189,6 @@
         'lowest': 1,
         'highest': 0,
         'since': 0,
-        'missed_by': 9223372036854775807,
     } -%}
     {%- do context.update({'_resequencer_bake_periods': bake_periods(ledger_relation(), batch)}) -%}
     {%- do return(batch) -%}
@@ -253,17 +256,6 @@
             'use a newer batch, or raise resequencer__tidy_every to keep more batches'
         ) -%}
     {%- endif -%}
-{%- endmacro %}
-
-{% macro _ledger_has_finds() -%}
-    {#- Whether any batch has found rows of a table at or below the cursor. -#}
-    {%- set query -%}
-        select 1
-        from {{ ledger_relation() }}
-        where disposition in ('found', 'missed')
-        limit 1
-    {%- endset -%}
-    {%- do return(run_query(query).rows | length > 0) -%}
 {%- endmacro %}
 
 {% macro newest_arrival(arrivals, after) -%}

@@ -24,7 +24,6 @@
         'format_errors': _any_ruleset_has('format', 'set_properties'),
         'forwarded': checked.forwarding is not none,
         'handover': checked.deliveries is not none or _any_ruleset_has('outlets', 'capacity', 'partition'),
-        'missed_rows': checked.arrivals_cursor is not none,
         'rejected_inputs': has_inputs(),
         'resend_requests': checked.resend is not none,
         'ruleset_status': _any_ruleset_has('summary', 'mask'),

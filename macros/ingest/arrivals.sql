@@ -122,7 +122,7 @@
 
 {% macro landing_records(landing, files, with_values=false) -%}
     {#-
-        The records of the new files. Rows of a table also have cursor and kind (table_records). `with_values` fills the
+        The records of the new files. Rows of a table also have a cursor (table_records). `with_values` fills the
         column record_values of Parquet and Avro records (_record_values).
           file_path, place  place ascends along the file
           raw_record        the record's text

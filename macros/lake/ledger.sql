@@ -10,7 +10,7 @@
 {% macro previous_batch(ledger) -%}
     {#-
         The ledger's `current` row, or none before the first run: {number, clock_us (of the last run, even an idle one), arrivals_to,
-        inputs_to, begins_anew, order_groups, arrivals_by, columns (the type of the ledger's rows)}.
+        inputs_to, begins_anew, order_groups, arrivals_by, arrivals_proof, columns (the type of the ledger's rows)}.
     -#}
     {%- if not execute or ledger is none -%}
         {%- do return(none) -%}
@@ -33,6 +33,7 @@
         'routed_to': batch.get('routed_to'),
         'order_groups': fromjson(batch.order_groups),
         'arrivals_by': batch.get('arrivals_by'),
+        'arrivals_proof': fromjson(batch.get('arrivals_proof', 'null')),
         'columns': current[0][2],
     }) -%}
 {%- endmacro %}
@@ -94,6 +95,10 @@
 {% macro is_queue_entry() -%}
     {#- SQL over resequencer__messagebox: whether the row records that a message entered the queue of an ordered subscription. -#}
     {%- do return("disposition in ('reference', 'change') and kind = 'ordered' and entered_as is not null") -%}
+{%- endmacro %}
+
+{% macro proof_of_batch(batch) -%}
+    {{ sql_text(batch.arrivals_proof | tojson) if batch.get('arrivals_proof') else 'cast(null as string)' }}
 {%- endmacro %}
 
 {% macro routed_batch_fields(from_, to_) -%}

@@ -31,17 +31,13 @@
             ) -%}
             {%- set arrivals = model_relation('resequencer__arrivals') -%}
             {%- if arrivals is not none and old[1] is not none and settings().arrivals_relation is none -%}
-                {#-
-                    The rows that record missed table rows are never merged. They are dropped with the records of their ingest, up to the
-                    last dropped ingest.
-                -#}
                 {%- set last = run_query(
                     'select cast(max(ingest_batch) as string) from ' ~ arrivals ~ " where kind = 'file' and ingest_batch <= "
                     ~ (old[1] | int) // 2 ** 24
                 ).rows[0][0] or 0 -%}
                 {%- set referenced = (_referenced_ingests(until_us) + [-1]) | join(', ') -%}
                 {%- do run_query(
-                    'delete from ' ~ arrivals ~ " where kind in ('record', 'unreadable', 'missed', 'known') and ingest_batch <= " ~ last
+                    'delete from ' ~ arrivals ~ " where kind <> 'file' and ingest_batch <= " ~ last
                     ~ ' and shiftright(intake, 24) not in (' ~ referenced ~ ')'
                 ) -%}
                 {%- if old[3] is not none -%}{%- do _delete_expired_routing(old[3], last, referenced) -%}{%- endif -%}

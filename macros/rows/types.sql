@@ -79,6 +79,7 @@
                           deliveries.
           batch           One run. Its bounds exclude _from and include _to. begins_anew: sequences have been reset. order_groups is JSON.
                           arrivals_by is the kind of its positions (batch_position_kind). arrivals_version is no longer filled.
+                          arrivals_proof is JSON (survey_table).
           ledger          The ledger's columns. The partition columns come last, apart from the optional passthrough. `epoch` is null for
                           unordered messages. key_value is a message's key or a state's threshold, and last_key_value is a state's last key.
                           waits_until is when a pending message becomes ready. A ready message (is_ready) is final, and is released at
@@ -214,7 +215,8 @@
         'batch': {
             'number': 'bigint', 'clock': 'timestamp', 'last_clock': 'timestamp', 'previous_clock': 'timestamp', 'arrivals_from': 'bigint',
             'arrivals_to': 'bigint', 'inputs_from': 'bigint', 'inputs_to': 'bigint', 'begins_anew': 'boolean', 'order_groups': 'string',
-            'arrivals_by': 'string', 'arrivals_version': 'bigint', 'routed_from': 'bigint', 'routed_to': 'bigint',
+            'arrivals_by': 'string', 'arrivals_version': 'bigint', 'arrivals_proof': 'string',
+            'routed_from': 'bigint', 'routed_to': 'bigint',
         },
 
         'ledger': {

@@ -5,10 +5,10 @@
     a fixed partition that every run replaces. So a reader finds the newest batch without a scan of the history, and two concurrent
     runs always conflict.
 
-    If the input is an existing table, this also records the fingerprints of rows that were found late (`found`) or too late
-    (`missed`). A rebuild includes the rows that earlier batches found.
+    If the input is an existing table, this also records the fingerprints of rows that were found late (`found`).
+    A rebuild includes the rows that earlier batches found.
 -#}
--- depends_on: {{ ref('int_resequencer__current_batch') }}, {{ ref('int_resequencer__routed') }}
+-- depends_on: {{ ref('int_resequencer__current_batch') }}
 {%- do ref('int_resequencer__lookback_rows') if not execute and feature_enabled('lookback') %}
 {%- set batch = current_batch() %}
 {%- set routed = routed_batch_fields(batch.get('routed_from') | tojson, batch.get('routed_to') | tojson) %}
@@ -25,7 +25,8 @@
             'begins_anew', {{ (batch.begins_anew or false) | tojson }},
             'order_groups', {{ sql_text(order_groups() | tojson) }},
             'arrivals_by', {{ sql_text(batch_position_kind()) }},
-            'arrivals_version', cast(null as bigint){{ routed }}
+            'arrivals_version', cast(null as bigint),
+            'arrivals_proof', {{ proof_of_batch(batch) }}{{ routed }}
         )
 {%- endset %}
 
@@ -53,13 +54,4 @@ select
     }, batch_group=number) }}
 from {{ ref('int_resequencer__lookback_rows') }}
 where found_by is not null
-union all
--- For missed rows only the count is known.
-select
-    {{ ledger_row({'intake': 'intake', 'settled_at': clock, 'disposition': "'missed'", 'batch_id': number}) }}
-from (
-    select * from {{ late_rows(batch, ref('int_resequencer__routed')) }}
-    where place is null
-) as overlooked
-lateral view explode(sequence(1, new_count)) copies as copy
 {% endif %}

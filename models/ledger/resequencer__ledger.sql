@@ -37,7 +37,8 @@
             'previous_clock', batch.previous_clock, 'arrivals_from', batch.arrivals_from,
             'arrivals_to', batch.arrivals_to, 'inputs_from', batch.inputs_from, 'inputs_to', batch.inputs_to,
             'begins_anew', batch.begins_anew, 'order_groups', batch.order_groups, 'arrivals_by', batch.arrivals_by,
-            'arrivals_version', batch.arrivals_version{{ routed_batch_fields('batch.routed_from', 'batch.routed_to') }}
+            'arrivals_version', batch.arrivals_version,
+            'arrivals_proof', {{ proof_of_batch(batch) }}{{ routed_batch_fields('batch.routed_from', 'batch.routed_to') }}
         )
 {%- endset %}
 select

@@ -38,7 +38,7 @@ models:
       | `batch` | batch: `batch` | kept |
       | `current` | the newest batch, for readers; it has its own partition, on which two concurrent runs conflict | replaced |
       | `found` | row of an existing table that was found late: its position, and its fingerprint in `detail` | kept |
-      | `missed` | row of an existing table that cannot be told from a changed row | kept |
+      | `missed` | row of an existing table that a release before 0.10.0 did not read; it has no effect | kept |
 
       A kept row is written once, and stays until `resequencer__retain` deletes it. A row marked "newest batch" is copied from batch
       to batch as long as it applies, so only the copy in the newest batch is valid.
@@ -54,14 +54,12 @@ models:
             arrival_columns: [intake, place]
             # The place of a row that is read in place is a hash of its contents.
             may_change: "{{ 'place' if settings().arrivals_relation else '' }}"
-            # Arrivals of the batches that resequencer__retain has kept, except cursor values with missed rows.
+            # Arrivals of the batches that resequencer__retain has kept.
             arrivals_where: >
               intake <= (select batch.arrivals_to from {{ ref('resequencer__ledger') }} where disposition = 'current')
               and intake > {{ last_deleted_arrival() }}
-              and intake not in (select intake from {{ ref('resequencer__ledger') }} where disposition = 'missed')
             verdicts_where: >
               intake > {{ last_deleted_arrival() }}
-              and intake not in (select intake from {{ ref('resequencer__ledger') }} where disposition = 'missed')
               and (
                 disposition in ('released', 'bypass', 'failure', 'nohit')
                 or (disposition = 'pending' and batch_group = (select batch.number from {{ ref('resequencer__ledger') }} where disposition = 'current'))
@@ -96,7 +94,7 @@ models:
           For a held message: {{ doc('resequencer__reasons_of_pending') }}.
           For a rejected input: {{ doc('resequencer__reasons_of_rejected_inputs') }}.
           In a fill row it is met if the number arrived anyway. In an input row it is delivery or action.
-      - {name: detail, data_type: string, description: "The reason in words. In a fill row it is skip or gap_fill. In found and missed rows it is the fingerprint."}
+      - {name: detail, data_type: string, description: "The reason in words. In a fill row it is skip or gap_fill. In found rows it is the fingerprint."}
       - {name: rejection_outlet, data_type: string, description: "For a message that is later than the clock and cannot be ordered, the outlet that it goes to once the clock reaches it."}
       - {name: rejection_reason, data_type: string, description: "The reason that such a message will have in that outlet."}
       - {name: settled_at, data_type: timestamp, description: "When the verdict took effect (UTC): released_at, bypassed_at or failed_at in the outlets. For an attempt, when its outcome was reported. Null while pending."}

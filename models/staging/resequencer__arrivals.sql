@@ -30,7 +30,7 @@
 {%- do plan_write(ingest.number) if ingest.files -%}
 {#- For a table with a cursor per partition, each partition is treated as a file. -#}
 {%- set by_partition = settings().landing.format == 'table' -%}
-{%- set has_kinds = by_partition or ingest.files | selectattr('has_all_rows') | list -%}
+{%- set has_kinds = ingest.files | selectattr('has_all_rows') | list -%}
 {%- set has_files = settings().landing.format not in ['table', 'kafka'] -%}
 {%- set has_values = settings().landing.format == 'parquet' and ingest.files | length > 0 -%}
 {#- The source is named only for the lineage graph. -#}

@@ -41,9 +41,9 @@ models:
         description: Ingest batch x 2^24 + number of the file in it.
       - name: kind
         description: >
-          record, file, or unreadable: a record that could not be read, or a file that could not be read to its end. A table has two
-          more kinds. missed is a row that cannot be told from a changed one. rebuilt marks a full refresh, which has read the earlier missed rows.
+          record, file, or unreadable: a record that could not be read, or a file that could not be read to its end.
           known is a row of a view that was read before, stored again after a change of columns. It is not a message.
+          Releases before 0.10.0 also wrote missed and rebuilt, which have no effect.
         data_tests:
           - not_null: {config: *unless_lean}
           - accepted_values:

@@ -41,7 +41,7 @@ def read(project: Project) -> Counter[str]:
 
 def ingest(project: Project, *arguments: str) -> None:
     """Copies the new rows into the arrivals. That decides which rows are read, so no ledger is needed."""
-    project.run("--select", "resequencer__arrivals", "resequencer__missed_rows", *arguments, as_of=AFTER)
+    project.run("--select", "resequencer__arrivals", *arguments, as_of=AFTER)
 
 
 def copied(project: Project) -> Counter[str]:
@@ -49,15 +49,9 @@ def copied(project: Project) -> Counter[str]:
     return Counter(row[0] for row in project.query(ids))
 
 
-def missed(project: Project) -> dict[str, int]:
-    return {
-        row["cursor"]: row["count"] for row in project.query("select * from {s}.resequencer__missed_rows")
-    }
-
-
 def change_a_row(project: Project) -> None:
     """Ingests three rows, and then updates the second."""
-    create(project, arrivals_lookback=5)
+    create(project)
     insert(project, row(0, 1), row(0, 2), row(0, 3))
     ingest(project)
     project.query("update {s}.events set sequence_number = 7 where message_id = '0-2'")

@@ -1,4 +1,15 @@
-{% macro find_late_rows(batch) -%}
+{% macro survey_arrivals(after, proof) -%}
+    {#- The survey_table of a table that is read in place. `intake` and `count` are as in newest_arrival. -#}
+    {%- set rows = {
+        'path': "''", 'known': 'bigint(' ~ after | tojson ~ ')', 'join': '',
+        'filter': 'true' if after is none else comparable_cursor() ~ ' > ' ~ cursor_literal(after),
+    } -%}
+    {%- set survey = survey_table(settings().arrivals_relation, settings().arrivals_cursor, proof, rows) -%}
+    {%- set new = survey.new.get('', {'newest': none, 'count': 0}) -%}
+    {%- do return(dict(survey, intake=new.newest, count=new['count'])) -%}
+{%- endmacro %}
+
+{% macro find_late_rows(batch, survey) -%}
     {#-
         Looks for unread table rows at or below the previous run's position.
         Returns these batch fields (docs/decisions/0019-looking-back.md):
@@ -6,92 +17,39 @@
           lowest, highest  the range of positions with such rows (1, 0 if there are none)
           since            the first batch that can have read a row at or above `lowest`
           has_finds        for a rebuild or an earlier batch: rows were found late, and their batch is recorded
-          missed_by        the batch that loads the rows that earlier batches missed: the rebuild itself
           found            how many such rows this batch loads
           newest_found_us  their newest arrival
     -#}
-    {%- set records = readable_relation('stg_resequencer__records') -%}
-    {%- set ledger = model_relation('resequencer__ledger') -%}
-    {%- if settings().arrivals_relation is none or batch.arrivals_from is none or records is none -%}
-        {%- do return({'looks_back': false, 'found': 0}) -%}
-    {%- endif -%}
+    {%- set records, ledger = readable_relation('stg_resequencer__records'), model_relation('resequencer__ledger') -%}
+    {%- set has_finds = batch.is_rebuild and has_recorded_late_rows(ledger) -%}
+    {%- set fields = {'looks_back': has_finds, 'has_finds': has_finds, 'lowest': 1, 'highest': 0, 'since': 0, 'found': 0} -%}
 
-    {%- set has_finds = batch.is_rebuild and _has_recorded_late_rows(ledger) -%}
-    {%- set window = {'lowest': none, 'since': 0} if batch.is_rebuild else _lookback_window(ledger, batch) -%}
-    {%- do window.update(
-        highest=batch.arrivals_from, has_finds=has_finds, looks_back=has_finds, missed_by=batch.number, found=0
-    ) -%}
-
-    {%- set lowest, highest = _late_position_range(dict(batch, **window)) -%}
-    {%- if lowest is none -%}
-        {%- do window.update(lowest=1, highest=0) -%}
-    {%- else -%}
-        {%- do window.update(looks_back=true, lowest=lowest | int, highest=highest | int) -%}
-        {%- do window.update(_count_late_rows(dict(batch, **window), records)) -%}
-    {%- endif -%}
-    {%- do return(window) -%}
+    {%- set distances = [] if batch.arrivals_from is none else [none] if batch.is_rebuild else survey.distances -%}
+    {%- if distances and records is none -%}{%- do return(dict(fields, arrivals_proof=none)) -%}{%- endif -%}
+    {%- for distance in distances if not (survey.late_count and fields.found >= survey.late_count) -%}
+        {%- set window = {'lowest': none, 'since': 0} if batch.is_rebuild else _lookback_window(ledger, batch, distance, survey) -%}
+        {%- set both = present_and_known_rows(dict(batch, highest=batch.arrivals_from, **window), records) -%}
+        {%- for late in late_rows_by_partition(both, 'facts.arrival') -%}
+            {%- do fields.update(
+                looks_back=true, lowest=late.lowest, highest=late.highest, since=window.since, found=late['count'],
+                newest_found_us=late.newest_us
+            ) -%}
+        {%- endfor -%}
+    {%- endfor -%}
+    {%- do return(dict(fields, arrivals_proof=survey.proof)) -%}
 {%- endmacro %}
 
-{% macro _has_recorded_late_rows(ledger) -%}
-    {%- set query -%}
-        select 1 from {{ ledger }} where disposition in ('found', 'missed') limit 1
-    {%- endset -%}
-    {%- do return(run_query(query).rows | length > 0) -%}
+{% macro has_recorded_late_rows(ledger) -%}
+    {%- do return(run_query('select 1 from ' ~ ledger ~ " where disposition = 'found' limit 1").rows | length > 0) -%}
 {%- endmacro %}
 
-{% macro _late_position_range(batch) -%}
-    {#-
-        The lowest and the highest position at which the table has more rows than were read, as text. Both are none without such rows.
-        Each row may have its own position. So ranges of them are compared first, as in the model, which needs no large shuffle.
-    -#}
-    {%- set of_ranges -%}
-        select cast(min(low) as string), cast(max(high) as string)
-        from (
-            select min(intake) as low, max(intake) as high
-            from ({{ present_and_read_rows(batch) }})
-            group by {{ range_of_load('intake', batch.highest) }}
-            having {{ is_open_range('counted', 'intake') }}
-        )
-    {%- endset -%}
-    {%- set low, high = run_query(of_ranges).rows[0] -%}
-    {%- if low is none -%}{%- do return([none, none]) -%}{%- endif -%}
-
-    {%- set of_positions -%}
-        select cast(min(intake) as string), cast(max(intake) as string)
-        from (
-            select intake from ({{ present_and_read_rows(dict(batch, lowest=low | int, highest=high | int)) }})
-            group by intake having sum(counted) > 0
-        )
-    {%- endset -%}
-    {%- do return(run_query(of_positions).rows[0]) -%}
-{%- endmacro %}
-
-{% macro _count_late_rows(batch, records) -%}
-    {#- Returns the fields `found` and `newest_found_us`, and warns about the missed rows. -#}
-    {%- set query -%}
-        select
-            cast(sum(case when not is_missed then new_count end) as string),
-            cast({{ passed_arrival('if(is_missed, null, arrived_at)') }} as string),
-            cast(sum(case when is_missed then new_count end) as string),
-            {{ cursor_text('min(case when is_missed then intake end)') }},
-            {{ cursor_text('max(case when is_missed then intake end)') }}
-        from {{ late_rows(batch, records) }}
-    {%- endset -%}
-    {%- set found, newest_us, missed_count, first, last = run_query(query).rows[0] -%}
-
-    {%- if missed_count is not none -%}
-        {%- set checked = settings() -%}
-        {%- do log_missed_rows(missed_count, checked.arrivals_relation, checked.arrivals_cursor, first, last) -%}
-    {%- endif -%}
-    {%- do return({'found': found | int, 'newest_found_us': fromjson(newest_us or 'null')}) -%}
-{%- endmacro %}
-
-{% macro _lookback_window(ledger, batch) -%}
+{% macro _lookback_window(ledger, batch, distance, survey) -%}
     {#-
         The positions from which a run looks for late rows: {lowest, since}. `lowest` is none if there is no limit.
         A batch that ends below the window has no row in it. The rows of batches that resequencer__retain has removed are unknown.
     -#}
-    {%- set lowest = position_below(batch.arrivals_from, lookback_distance()) -%}
+    {%- set limit = lookback_distance() if distance is none else distance -%}
+    {%- set lowest = survey.proof.lowest if limit is none else position_below(batch.arrivals_from, limit) -%}
     {%- set query -%}
         select
             max(if(batch.arrivals_to is null or batch.arrivals_to < {{ lowest | tojson }}, batch.number, 0)) + 1 as since,
@@ -102,6 +60,43 @@
     {%- do return(first_row(query)) -%}
 {%- endmacro %}
 
+{% macro present_and_known_rows(batch, records) -%}
+    {#- The rows of the table and of the ledger in a batch's window, in the form of `both` in comparison.sql. -#}
+    {%- set unkeyed = settings().rulesets | selectattr('key_type', 'eq', 'arrival') | map(attribute='name') | list -%}
+    select
+        '' as path, intake, bigint({{ batch.highest }}) as known, sign, place,
+        struct(
+            message_id as id, sequence_id as sequence,
+            {{ 'if(ruleset in ' ~ sql_texts(unkeyed) ~ ', null, sort_key)' if unkeyed else 'sort_key' }} as key,
+            arrived_at as arrival, xxhash64(map_entries(properties), body) as contents, md5(raw_record) as text, is_failure
+        ) as facts
+    from (
+        with in_window as (select * from {{ records }} where {{ _lookback_filter(batch) }})
+        select
+            1 as sign, intake, place, ruleset, message_id, {{ by_ruleset('group') }} as sequence_id, {{ by_ruleset('key') }} as sort_key,
+            arrived_at, properties, body, raw_record, false as is_failure
+        from ({{ matched_rows('in_window') }})
+        union all
+        select
+            -1, intake, place, ruleset, message_id, sequence_id, sort_key,
+            arrived_at, properties, body, raw_record, disposition = 'failure'
+        from {{ ledger_relation(for_rebuild=true) }}
+        where {{ known_rows_filter(batch) }}
+    )
+{%- endmacro %}
+
+{% macro known_rows_filter(batch) -%}
+    {#- A condition for the ledger rows that represent a table row at the positions that find_late_rows checks. -#}
+    intake <= {{ batch.highest }}
+    {%- if batch.lowest is not none %}
+    and intake >= {{ batch.lowest }}
+    {%- endif %}
+    and (
+        (disposition in ('released', 'bypass', 'failure', 'nohit') and batch_group >= {{ batch.since }})
+        or (disposition = 'pending' and batch_group = {{ batch.number - 1 }})
+    )
+{%- endmacro %}
+
 {% macro present_and_read_rows(batch, read=none) -%}
     {#- A query of the positions of the table's rows, with 1 in `counted`, and of the rows that the ledger or the query `read` has, with -1. -#}
     {%- set checked = settings() -%}
@@ -109,79 +104,7 @@
     from {{ checked.arrivals_relation }}
     where {{ _lookback_filter(batch, comparable_cursor()) }} and not ({{ lacks_cursor(checked.arrivals_cursor, record_fields()) }})
     union all
-    select intake, -1 from {{ '(' ~ read ~ ')' if read else ledger_relation(for_rebuild=true) ~ ' where ' ~ _known_rows_filter(batch) }}
-{%- endmacro %}
-
-{% macro late_rows(batch, records) -%}
-    {#-
-        A query of the table rows that find_late_rows has found: intake, place, known_count (how many equal rows were
-        already loaded), new_count, arrived_at, is_missed. `records` has intake_cursor, intake, place and arrived_at.
-        If loaded rows are no longer in the table, they were changed or are decoded differently.
-        Then only the number of new rows at that position is known (place is null), and they count as missed.
-        A rebuild loads all rows, so it misses none.
-    -#}
-    (
-        select
-            intake,
-            case when changed_count = 0 then place end as place,
-            case when changed_count = 0 then known_count end as known_count,
-            sum(present_count - known_count) as new_count,
-            changed_count > 0 as is_missed,
-            max(arrived_at) as arrived_at
-        from (
-            select
-                *,
-                sum(greatest(known_count - present_count, 0)) over (partition by intake) as changed_count
-            from (
-                select
-                    intake,
-                    place,
-                    max(arrived_at) as arrived_at,
-                    count_if(is_present) as present_count,
-                    count_if(not is_present) as known_count
-                from (
-                    select
-                        intake,
-                        place,
-                        arrived_at,
-                        true as is_present
-                    from {{ records }}
-                    where {{ _lookback_filter(batch) }}
-                    union all
-                    select
-                        intake,
-                        place,
-                        null,
-                        false as is_present
-                    from {{ ledger_relation(for_rebuild=true) }}
-                    where {{ _known_rows_filter(batch) }}
-                ) as compared
-                group by intake, place
-            ) as counted
-        ) as compared
-        where {{ 'changed_count = 0' if batch.is_rebuild else 'present_count <> known_count' }}
-        group by 1, 2, 3, 5
-        having sum(present_count - known_count) > 0
-    )
-{%- endmacro %}
-
-{% macro _known_rows_filter(batch) -%}
-    {#-
-        A condition for the ledger rows that represent a table row at the positions that find_late_rows checks:
-        verdicts, and rows recorded as missed.
-        A rebuild reads missed rows again if they are identified by more than their count.
-    -#}
-    intake <= {{ batch.highest }}
-    {%- if batch.lowest is not none %}
-    and intake >= {{ batch.lowest }}
-    {%- endif %}
-    {%- if batch.is_rebuild %}
-    and place is not null
-    {%- endif %}
-    and (
-        (disposition in ('released', 'bypass', 'failure', 'nohit', 'missed') and batch_group >= {{ batch.since }})
-        or (disposition = 'pending' and batch_group = {{ batch.number - 1 }})
-    )
+    select intake, -1 from {{ '(' ~ read ~ ')' if read else ledger_relation(for_rebuild=true) ~ ' where ' ~ known_rows_filter(batch) }}
 {%- endmacro %}
 
 {% macro _lookback_filter(batch, cursor='intake_cursor') -%}
@@ -204,16 +127,12 @@
 
 {% macro recorded_late_rows(batch) -%}
     {#-
-        A query of the rows that earlier batches found late: intake, fingerprint, and the number of the batch that loads
-        them. A rebuild and resequencer__batch need this.
-        Missed rows are loaded by the rebuild itself, and by no earlier batch.
+        A query of the rows that earlier batches found late: intake, fingerprint, and the number of the batch that found them.
+        A rebuild and resequencer__batch need this.
     -#}
     (
-        select
-            intake,
-            detail as fingerprint,
-            case disposition when 'found' then batch_id else {{ batch.missed_by }} end as number
+        select intake, detail as fingerprint, batch_id as number
         from {{ ledger_relation(for_rebuild=true) }}
-        where {{ "disposition in ('found', 'missed')" if batch.has_finds else 'false' }}
+        where {{ "disposition = 'found'" if batch.has_finds else 'false' }}
     )
 {%- endmacro %}

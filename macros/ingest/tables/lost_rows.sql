@@ -3,7 +3,7 @@
 {% macro check_table_has_read_rows(last, read) -%}
     {#- Stops a full refresh that would lose verdicts. `last` is the previous batch. An edited row still counts, if it has kept its cursor. -#}
     {%- if expired_rows_choice() == 'drop' or last.arrivals_to is none -%}{%- do return(none) -%}{%- endif -%}
-    {%- set batch = {'highest': last.arrivals_to, 'lowest': none, 'since': 0, 'number': last.number + 1, 'is_rebuild': true} -%}
+    {%- set batch = {'highest': last.arrivals_to, 'lowest': none, 'since': 0, 'number': last.number + 1} -%}
     {%- set query -%}
         select cast(sum(greatest(-surplus, 0)) as string)
         from (select sum(counted) as surplus from ({{ present_and_read_rows(batch, read) }}) group by intake)

@@ -1,86 +1,71 @@
 {% macro table_records(landing, ranges) -%}
     {#-
-        The new rows of a table's partitions (new_table_ranges) in the form of landing_records, each as JSON.
-        place increases with the cursor, and is unique within a partition. Rows also have cursor and kind:
-          record   a new row
-          missed   a row that cannot be identified as new
-          rebuilt  with --full-refresh, marks that earlier missed rows are now loaded
+        The new rows of a table's partitions (new_table_ranges) in the form of landing_records, each as JSON and with its cursor.
+        place increases with the cursor, and is unique within a partition.
     -#}
+    {%- set late = ranges | selectattr('intakes') | list -%}
     {%- if not ranges -%}
     select
         *,
-        cast(null as bigint) as cursor,
-        cast(null as string) as kind
+        cast(null as bigint) as cursor
     from ({{ no_records() }}) as none_
     {%- else -%}
     select
         file_path,
         shiftleft(cast({{ ranges[0].ingest }} as bigint), 32) + row_number()
-            over (partition by file_path order by kind asc, cursor asc, raw_record asc) as place,
+            over (partition by file_path order by cursor asc, raw_record asc) as place,
         raw_record,
         cast(null as string) as record_json,
-        cursor,
-        kind
+        cursor
     from (
         -- Rows above the highest cursor that was read.
         select
             above.file_path,
             above.cursor,
-            {{ as_json('above.record') }} as raw_record,
-            'record' as kind
-        from {{ table_rows(landing, ranges) }} as above
+            {{ as_json('above.record') }} as raw_record
+        from {{ _table_rows(landing, ranges) }} as above
         inner join {{ table_bounds_relation(ranges) }} as bounds on above.file_path = bounds.file_path
         where above.cursor <= bounds.newest and (bounds.known is null or above.cursor > bounds.known)
-        {%- if ranges | rejectattr('known', 'none') | list %}
+        {%- if late %}
         union all
         -- Rows at or below that cursor, once for each new copy.
         select
-            overlooked.file_path,
-            overlooked.cursor,
-            overlooked.raw_record,
-            overlooked.kind
-        from {{ late_table_rows(landing, this, ranges) }} as overlooked
-        lateral view explode(sequence(1, overlooked.new_count)) copies as copy
-        {%- endif %}
-        {%- if is_full_refresh() %}
-        union all
-        select
-            bounds.file_path,
-            cast(null as bigint) as cursor,
-            cast(null as string) as raw_record,
-            'rebuilt' as kind
-        from {{ table_bounds_relation(ranges) }} as bounds
+            overlooked.path,
+            overlooked.intake,
+            overlooked.facts.text
+        from {{ unread_rows(present_and_copied_rows(landing, this, late)) }} as overlooked
+        lateral view explode(array_repeat(0, int(overlooked.new_count))) copies as copy
         {%- endif %}
     ) as found
     {%- endif -%}
 {%- endmacro %}
 
-{% macro table_rows(landing, bounds, with_others=false) -%}
+{% macro _table_rows(landing, bounds) -%}
     {#-
         A query of the table rows that may be new: file_path (the partition), cursor, record (a struct of the columns).
         The caller filters them before it converts them to JSON (as_json), which costs more than everything else.
     -#}
-    {%- set fields = table_fields(landing.relation) -%}
     (
         select
-            {{ _table_partition(landing) }} as file_path,
-            {{ cursor_as_bigint(landing.cursor, fields) }} as cursor,
+            {{ partition_of_row(landing) }} as file_path,
+            {{ cursor_as_bigint(landing.cursor, table_fields(landing.relation)) }} as cursor,
             struct(*) as record
         from {{ landing.relation }}
-        where {{ _table_rows_filter(landing, fields, bounds, with_others) }}
+        where {{ table_rows_filter(landing, bounds) }}
     )
 {%- endmacro %}
 
-{% macro _table_rows_filter(landing, fields, bounds, with_others=false) -%}
+{% macro table_rows_filter(landing, bounds, with_others=false) -%}
     {#-
-        A condition for the table rows at or above the lowest relevant cursor of their partition (_table_bounds).
+        A condition for the table rows at or above the `lowest` cursor of their partition.
         It only lets Spark skip files, and may select more. A new partition is selected whole.
         with_others also selects partitions that are not known yet.
         This works if the partition is one whole number, as in Kafka.
     -#}
+    {%- set fields = table_fields(landing.relation) -%}
     {%- set cursor, type = quoted_name(landing.cursor), fields[landing.cursor] -%}
     {%- set is_number = landing.by | length == 1 and fields[landing.by[0]] in integer_types() -%}
-    {%- set reads_all = not bounds or bounds | length > 200 or is_full_refresh() or (with_others and not is_number) -%}
+    {%- set reads_all = not bounds or bounds | length > 200 or (with_others and not is_number) -%}
 
     not ({{ lacks_cursor(cursor, {cursor: type}) }})
     {%- if not reads_all %}
@@ -115,7 +100,7 @@
     {%- endif -%}
 {%- endmacro %}
 
-{% macro _table_partition(landing) -%}
+{% macro partition_of_row(landing) -%}
     {#-
         SQL for the partition of a table row as a string (resequencer__arrivals_cursor_by): its value, or `a=1/b=2`.
         Null is `/null`, which no value can be, because `/` and `%` in values are written as `%2F` and `%25`.
@@ -138,7 +123,7 @@
 {% macro _table_partition_filter(landing, fields, path) -%}
     {#-
         A condition that a table row is in a partition, in a form that lets Spark skip files.
-        This is the inverse of _table_partition.
+        This is the inverse of partition_of_row.
     -#}
     {%- set values = [path] -%}
     {%- if landing.by | length > 1 -%}
@@ -165,121 +150,39 @@
     {%- endfor -%}
 {%- endmacro %}
 
-{% macro known_table_rows(arrivals, bounds) -%}
+{% macro present_and_copied_rows(landing, arrivals, bounds) -%}
     {#-
-        A query of the table rows that `arrivals` already has at the compared cursors (_table_bounds): file_path,
-        cursor, raw_record. Missed rows count too, except during and after a --full-refresh, which loads them.
+        The rows of the table and of `arrivals` from `lowest` to `known`, in the form of `both` in comparison.sql.
+        The rows are not decoded yet, so the fields behind a canonical column stand for it.
     -#}
-    (
-        select
-            held.file_path,
-            held.cursor,
-            held.raw_record
-        from {{ arrivals }} as held
-        inner join {{ table_bounds_relation(bounds) }} as bounds
-            on held.file_path = bounds.file_path and held.cursor >= coalesce(bounds.lowest, held.cursor)
-        {% if is_full_refresh() -%}
-        where held.kind = 'record'
-        {%- else -%}
-        where
-            held.{{ intake_filter(bounds) }}
-            and (held.kind = 'record' or {{ is_still_missed(arrivals, 'held') }})
-        {%- endif %}
-    )
-{%- endmacro %}
-
-{% macro late_table_rows(landing, arrivals, bounds) -%}
-    {#-
-        A query of the rows at or below their partition's highest cursor that are not in `arrivals`: file_path, cursor,
-        raw_record, kind (record or missed), new_count.
-        If loaded rows are no longer in the table, they were changed.
-        Then only the number of new rows at that cursor is known (raw_record is null), and they count as missed.
-    -#}
-    (
-        select
-            file_path,
-            cursor,
-            case when changed_count = 0 then raw_record end as raw_record,
-            case when changed_count > 0 then 'missed' else 'record' end as kind,
-            sum(present_count - known_count) as new_count
-        from (
-            select
-                *,
-                sum(greatest(known_count - present_count, 0)) over (partition by file_path, cursor) as changed_count
-            from ({{ _table_copy_counts(landing, arrivals, bounds) }}) as counted
-        ) as compared
-        where present_count <> known_count
-        group by 1, 2, 3, 4
-        having sum(present_count - known_count) > 0
-    )
-{%- endmacro %}
-
-{% macro _table_copy_counts(landing, arrivals, bounds) -%}
-    {#- A query of each compared row, with its number of copies in the table (present) and in `arrivals` (known). -#}
+    {%- set fields, intakes = table_fields(landing.relation), bounds | sum('intakes', []) -%}
+    {%- set is_in_bounds = 'rows_.file_path = bounds.file_path and rows_.cursor between coalesce(bounds.lowest, rows_.cursor) and bounds.known' -%}
+    {%- set others = fields | reject('in', fields_behind(['message_id', 'sequence_id', 'sequence_number'], fields)) | list -%}
     select
-        copies.file_path,
-        copies.cursor,
-        copies.raw_record,
-        count_if(copies.is_present) as present_count,
-        count_if(not copies.is_present) as known_count
+        file_path as path, cursor as intake, known, sign, xxhash64(raw_record) as place,
+        struct(
+            {%- for name, column in {'id': 'message_id', 'sequence': 'sequence_id', 'key': 'sequence_number', 'arrival': 'arrived_at'}.items() %}
+            {{ _text_of_fields(fields_behind([column], fields)) }} as {{ name }},
+            {%- endfor %}
+            xxhash64({{ _text_of_fields(others) }}) as contents, raw_record as text, false as is_failure
+        ) as facts
     from (
-        select
-            there.file_path,
-            there.cursor,
-            {{ as_json('there.record') }} as raw_record,
-            true as is_present
-        from {{ table_rows(landing, bounds) }} as there
-        inner join {{ table_bounds_relation(bounds) }} as bounds
-            on
-                there.file_path = bounds.file_path
-                and there.cursor >= coalesce(bounds.lowest, there.cursor)
-                and there.cursor <= bounds.known
-        union all
-        select
-            *,
-            false as is_present
-        from {{ known_table_rows(arrivals, bounds) }}
-    ) as copies
-    inner join {{ table_bounds_relation(bounds) }} as bounds
-        on copies.file_path = bounds.file_path and copies.cursor <= bounds.known
-    group by copies.file_path, copies.cursor, copies.raw_record
-{%- endmacro %}
-
-{% macro is_still_missed(arrivals, rows_) -%}
-    {#- A condition on arrivals: the row was missed in its table, and no later --full-refresh has read it. -#}
-    {{ rows_ }}.kind = 'missed'
-    and {{ rows_ }}.ingest_batch >= (
-        select coalesce(max(later.ingest_batch), 0) from {{ arrivals }} as later
-        where later.kind = 'rebuilt'
+        select *, from_json(raw_record, 'map<string, string>') as texts
+        from (
+            select 1 as sign, rows_.file_path, rows_.cursor, bounds.known, {{ as_json('rows_.record') }} as raw_record
+            from {{ _table_rows(landing, bounds) }} as rows_
+            inner join {{ table_bounds_relation(bounds) }} as bounds on {{ is_in_bounds }}
+            union all
+            select -1, rows_.file_path, rows_.cursor, bounds.known, rows_.raw_record
+            from {{ arrivals }} as rows_
+            inner join {{ table_bounds_relation(bounds) }} as bounds on {{ is_in_bounds }}
+            where
+                rows_.kind = 'record'
+                and rows_.intake {{ '>= ' ~ intakes | min if intakes | length > 1000 else 'in (' ~ intakes | join(', ') ~ ')' }}
+        )
     )
 {%- endmacro %}
 
-{% macro warn_of_rows_without_cursor(relation, cursor, fields) -%}
-    {#- Warns in every run about table rows without a cursor value. -#}
-    {%- set column = quoted_name(cursor) -%}
-    {%- set query -%}
-        select count(*)
-        from {{ relation }}
-        where {{ lacks_cursor(column, {column: fields.get(cursor)}) }}
-    {%- endset -%}
-    {%- set count = run_query(query).rows[0][0] | int -%}
-
-    {%- if count > 0 -%}
-        {%- set is_timestamp = fields.get(cursor) in ['timestamp', 'timestamp_ntz'] -%}
-        {%- do exceptions.warn(
-            'resequencer__arrivals_cursor: ' ~ count ~ ' rows of ' ~ relation ~ ' are not read: ' ~ cursor
-            ~ ' is null' ~ (', or outside of the years 1 to 9999' if is_timestamp)
-            ~ (', or text that is no number and no time' if is_text_load(fields.get(cursor)))
-            ~ ', so a run cannot tell whether they are new. They have no verdict.'
-            ~ ' Fix: give them a value, in the table or in a view.'
-        ) -%}
-    {%- endif -%}
-{%- endmacro %}
-
-{% macro log_missed_rows(count, relation, cursor, first, last) -%}
-    {%- do exceptions.warn(
-        'resequencer__arrivals_relation: ' ~ count ~ ' rows of ' ~ relation
-        ~ ' cannot be distinguished from rows that were changed or deleted after they were read, with ' ~ cursor ~ ' from ' ~ first
-        ~ ' to ' ~ last ~ '. They have no verdict; resequencer__missed_rows counts them. Fix: load them again with a new cursor value.'
-    ) -%}
+{% macro _text_of_fields(names) -%}
+    nullif(concat_ws('\u0000'{% for name in names %}, texts[{{ sql_text(name) }}]{% endfor %}), '')
 {%- endmacro %}

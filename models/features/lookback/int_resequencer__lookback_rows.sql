@@ -6,7 +6,7 @@
     told apart, so only their count matters.
 -#}
 {#- dbt compiles this step even for a batch that does not look back. Its range is then empty. -#}
-{%- set batch = dict({'lowest': 1, 'highest': 0, 'since': 0, 'missed_by': 0, 'has_finds': false}, **current_batch()) %}
+{%- set batch = dict({'lowest': 1, 'highest': 0, 'since': 0, 'has_finds': false}, **current_batch()) %}
 
 with routed as (
 
@@ -16,8 +16,9 @@ with routed as (
 
 overlooked as (
 
-    -- The rows that this batch finds: those with more copies than before.
-    select * from {{ late_rows(batch, 'routed') }}
+    -- The rows that this batch finds. The run's plan has made the same comparison.
+    select * from {{ unread_rows(present_and_known_rows(batch, ref('stg_resequencer__records'))) }}
+    where new_count > 0
 
 ),
 
@@ -73,7 +74,7 @@ final as (
     left join recorded
         on there.intake = recorded.intake and there.fingerprint = recorded.fingerprint and there.copy = recorded.copy
     left join overlooked
-        on there.intake = overlooked.intake and there.place = overlooked.place and there.equal_copy > overlooked.known_count
+        on there.intake = overlooked.intake and there.place = overlooked.place and there.equal_copy > overlooked.old_count
 
 )
 

@@ -15,87 +15,109 @@ unit_tests:
     model: int_resequencer__lookback_rows
     config: &only_here {enabled: "{{ project_name == 'resequencer' and var('resequencer__all_features') and var('resequencer__subscriptions') is none }}"}
     description: >
-      The last position is 20. Rows from 10 on are read late. Rows are identified by
-      position and content (place). Of two identical rows, one is already known. At 16 a row that was read has disappeared, so the
-      new rows there cannot be identified.
+      Each load shows one rule. A row's id says whether it is new. At 1, one of two equal rows is known. At 2, as many rows are gone
+      as are new. At 3, the number of an expired load is used again. The rows at 4 to 8 are edited, each in another way.
+      At 9, one failure is corrected, and another is only decoded in a new way.
     overrides:
       macros:
         current_batch:
           {number: 7, clock_us: 100, previous: 6, previous_clock_us: 50, arrivals_from: 20, arrivals_to: 30, inputs_from: null, inputs_to: null, begins_anew: false,
-          is_idle: false, is_rebuild: false, has_closed: false, looks_back: true, has_finds: false, lowest: 10, highest: 20, since: 3, missed_by: 7}
+          is_idle: false, is_rebuild: false, has_closed: false, looks_back: true, has_finds: false, lowest: 1, highest: 20, since: 3}
         ledger_relation: >
-          (
-              select
-                  disposition, cast(batch_group as bigint) as batch_id, cast(batch_group as bigint) as batch_group, cast(intake as bigint) as intake,
-                  cast(place as bigint) as place, cast(null as string) as detail
-              from values
-                  ('released', 6, 20, 1), ('bypass', 3, 18, 2), ('pending', 6, 18, 3), ('pending', 5, 18, 4), ('missed', 4, 12, 5), ('released', 5, 16, 6), ('current', 0, null, null)
-                  as ledger (disposition, batch_group, intake, place)
-          )
+          (select 'found' as disposition, 1L as batch_id, 1L as intake, '' as detail where false)
+        present_and_known_rows: >
+          select
+              '' as path, intake, 20 as known, sign, place,
+              struct(id, sequence, key, timestamp_seconds(arrival) as arrival, contents, text, text is not null and sign < 0 as is_failure) as facts
+          from values
+              (1, -1, 1, null, 'a', '1', 1, 0, null), (1, 1, 1, null, 'a', '1', 1, 0, null), (1, 1, 1, null, 'a', '1', 1, 0, null),
+              (2, -1, 1, null, 'a', '2', 2, 0, null), (2, 1, 1, null, 'a', '2', 2, 0, null),
+              (2, -1, 2, null, 'gone', '1', 2, 0, null), (2, 1, 3, null, 'a', '3', 2, 0, null),
+              (3, -1, 1, null, 'a', '4', 3, 0, null), (3, 1, 2, null, 'b', '4', 4, 0, null),
+              (4, -1, 1, 'x', 'a', '5', 5, 0, null), (4, 1, 2, 'x', 'b', '6', 6, 1, null),
+              (5, -1, 1, null, 'a', '7', 7, 0, null), (5, 1, 2, null, 'a', '7', 8, 1, null),
+              (6, -1, 1, null, 'a', '8', 9, 0, null), (6, 1, 1, null, 'a', '8', 9, 0, null),
+              (6, -1, 2, null, 'a', '9', 9, 0, null), (6, 1, 3, null, 'A', '9', 9, 0, null),
+              (6, -1, 4, null, 'a', '30', 10, 0, null), (6, 1, 5, null, 'a', '10', 10, 0, null),
+              (6, -1, 6, null, 'f', null, 11, 0, null), (6, 1, 7, null, 'f', null, 11, 1, null),
+              (7, -1, 1, null, 'a', '11', 12, 0, null), (7, 1, 2, null, 'A', '12', 12, 1, null),
+              (8, -1, 1, 'u', 'f', null, 13, 0, null), (8, 1, 2, 'v', 'f', null, 14, 0, null),
+              (9, -1, 1, 'y', null, '13', null, 0, 'bad'), (9, 1, 2, 'y', 'a', '13', 15, 0, 'good'),
+              (9, -1, 3, 'z', null, '14', null, 0, 'same'), (9, 1, 4, 'z', 'a', '14', 15, 0, 'same')
+              as rows_ (intake, sign, place, id, sequence, key, arrival, contents, text)
     given:
-      - input: ref('int_resequencer__current_batch')
+      - &batch
+        input: ref('int_resequencer__current_batch')
         format: sql
         rows: |
           select 7L as number
+      - &records
+        input: ref('stg_resequencer__records')
+        format: sql
+        rows: |
+          select 1L as intake
       - input: ref('int_resequencer__routed')
         format: sql
         rows: |
-          select id, cast(intake as bigint) as intake, cast(intake as bigint) as intake_cursor, cast(place as bigint) as place, id as raw_record, timestamp_seconds(0) as arrived_at
+          select id, cast(intake as bigint) as intake, cast(intake as bigint) as intake_cursor, cast(place as bigint) as place, id as raw_record
           from values
-              ('beyond', 21, 1), ('known', 20, 1), ('known', 18, 2), ('held', 18, 3), ('equal', 18, 3), ('found', 18, 4), ('was_missed', 12, 5), ('below', 12, 6),
-              ('changed', 16, 7), ('unclear', 16, 8), ('too_low', 9, 1)
+              ('known', 1, 1), ('new', 1, 1), ('known', 2, 1), ('new', 2, 3), ('new', 3, 2), ('same_id', 4, 2), ('same_key', 5, 2), ('known', 6, 1),
+              ('other_sequence', 6, 3), ('other_key', 6, 5), ('other_contents', 6, 7), ('same_arrival', 7, 2), ('stamped_again', 8, 2),
+              ('new', 9, 2), ('other_decoding', 9, 4), ('beyond', 21, 1)
               as routed (id, intake, place)
     expect:
       format: csv
       rows: |
-        id,intake,found_by
-        beyond,21,
-        known,20,
-        too_low,9,
-        known,18,
-        held,18,
-        equal,18,7
-        found,18,7
-        was_missed,12,
-        below,12,7
-        changed,16,
-        unclear,16,
+        intake,place,found_by
+        1,1,
+        1,1,7
+        2,1,
+        2,3,7
+        3,2,7
+        4,2,
+        5,2,
+        6,1,
+        6,3,
+        6,5,
+        6,7,
+        7,2,
+        8,2,
+        9,2,7
+        9,4,
+        21,1,
 
   - name: int_resequencer__lookback_rows__rebuild
     model: int_resequencer__lookback_rows
     config: *only_here
     description: >
-      A rebuild assigns each row to the batch that found it: batch 5, or the rebuild itself for rows that were missed or are found
-      only now. One of two identical rows was found late.
+      A rebuild assigns each row to the batch that found it: batch 5, or the rebuild itself for a row that is found only now.
+      One of two identical rows was found late.
     overrides:
       macros:
         current_batch:
           {number: 8, clock_us: 100, previous: null, previous_clock_us: 50, arrivals_from: 20, arrivals_to: 30, inputs_from: null, inputs_to: null, begins_anew: false,
-          is_idle: false, is_rebuild: true, has_closed: false, looks_back: true, has_finds: true, lowest: 11, highest: 18, since: 0, missed_by: 8}
+          is_idle: false, is_rebuild: true, has_closed: false, looks_back: true, has_finds: true, lowest: 11, highest: 18, since: 0}
         ledger_relation: >
-          (
-              select disposition, cast(batch_id as bigint) as batch_id, cast(batch_id as bigint) as batch_group, cast(intake as bigint) as intake, cast(place as bigint) as place, md5(id) as detail
-              from values
-                  ('found', 5, 18, 4, 'twice'), ('missed', 6, 12, 5, 'missed'), ('released', 5, 18, 4, 'twice'), ('bypass', 5, 18, 4, 'twice'), ('released', 5, 11, 1, 'early')
-                  as ledger (disposition, batch_id, intake, place, id)
-          )
+          (select 'found' as disposition, 5L as batch_id, 18L as intake, md5('twice') as detail)
+        present_and_known_rows: >
+          select
+              '' as path, intake, 20 as known, sign, place,
+              struct(string(place) as id, 's' as sequence, '1' as key, now() as arrival, 0 as contents, '' as text, false as is_failure) as facts
+          from values (18, -1, 4), (18, -1, 4), (18, 1, 4), (18, 1, 4), (11, -1, 1), (11, 1, 1), (11, 1, 2) as rows_ (intake, sign, place)
     given:
-      - input: ref('int_resequencer__current_batch')
-        format: sql
-        rows: |
-          select 8L as number
+      - *batch
+      - *records
       - input: ref('int_resequencer__routed')
         format: sql
         rows: |
-          select id, cast(intake as bigint) as intake, cast(intake as bigint) as intake_cursor, cast(place as bigint) as place, id as raw_record, timestamp_seconds(0) as arrived_at
-          from values ('twice', 18, 4), ('twice', 18, 4), ('missed', 12, 5), ('early', 11, 1), ('found_now', 11, 2), ('beyond', 21, 1) as routed (id, intake, place)
+          select id, cast(intake as bigint) as intake, cast(intake as bigint) as intake_cursor, cast(place as bigint) as place, id as raw_record
+          from values ('twice', 18, 4), ('twice', 18, 4), ('early', 11, 1), ('found_now', 11, 2), ('beyond', 21, 1) as routed (id, intake, place)
     expect:
       format: csv
       rows: |
         id,intake,found_by
         twice,18,5
         twice,18,
-        missed,12,8
         early,11,
         found_now,11,8
         beyond,21,

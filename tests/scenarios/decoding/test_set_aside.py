@@ -189,7 +189,6 @@ def test_rows_of_a_table_that_share_their_cursor(project: Project) -> None:
     for arguments in ((), ("--full-refresh",)):
         assert run(project, *arguments) == 0
         assert [id for id, _ in failures(project)] == ["bad-1", "bad-2"]
-    assert project.query("select * from {s}.resequencer__missed_rows") == []
 
 
 @pytest.mark.long(part="inputs")

@@ -801,7 +801,7 @@ rebuilds_with_the_clocks_of_then:
                 ~ " 'previous_clock', timestamp_seconds(previous_clock), 'arrivals_from', cast(arrivals_from as bigint),"
                 ~ " 'arrivals_to', cast(arrivals_to as bigint), 'inputs_from', cast(null as bigint), 'inputs_to', cast(null as bigint),"
                 ~ " 'begins_anew', false,"
-                ~ " 'order_groups', '{}', 'arrivals_by', 'landing', 'arrivals_version', cast(null as bigint))",
+                ~ " 'order_groups', '{}', 'arrivals_by', 'landing', 'arrivals_version', cast(null as bigint), 'arrivals_proof', cast(null as string))",
         }) }}
     from values
         ('batch', 1, 50, null, null, 1, null),

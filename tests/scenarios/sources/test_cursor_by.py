@@ -19,7 +19,6 @@ from tests.support.partitioned_source import (
     create,
     ingest,
     insert,
-    missed,
     read,
     row,
 )
@@ -35,7 +34,7 @@ def test_each_row_is_read_once(project: Project) -> None:
     create(project)
     # One partition lags far behind the other.
     insert(project, row(0, 1001), row(0, 1000), row(1, 5))
-    project.run_for("released", "pending", "missed_rows", as_of=AFTER)
+    project.run_for("released", "pending", as_of=AFTER)
     # What arrived at one moment stands in the order of the cursor.
     released = project.query(
         "select message_id from {s}.resequencer__released where sequence_id = 's0' order by release_position"
@@ -63,7 +62,6 @@ def test_each_row_is_read_once(project: Project) -> None:
     project.run_again(as_of=AFTER)
     expected += Counter(["None-3", "None-4", "at zero", "3-1"])
     assert read(project) == expected
-    assert not missed(project)
     with project.captured_logs() as told:
         assert project.invoke("run-operation", "why", "--args", "{message_id: 7-3}").success
     assert any(f"in partition 7 of {project.schema}.events" in line for line in told)
@@ -137,7 +135,6 @@ def test_rows_at_below_and_above_the_cursor_are_read_as_they_should(
         ingest(project, *arguments)
         model.run(there, rebuilds)
         assert copied(project) == Counter(name for _, name in model.read.elements())
-        assert not missed(project)
 
 
 TYPES = (
@@ -223,21 +220,21 @@ def test_partitions_of_several_columns_and_cursors_of_time(project: Project) -> 
     ingest(project, "--full-refresh")
     expected += Counter(["below", "far below"])
     assert copied(project) == expected
-    assert not missed(project)
     put(("a", "1", "11:49:59", "below"))
     ingest(project)
     assert copied(project) == expected
 
 
-@pytest.mark.long(part="histories")
 def test_rows_that_have_changed_are_not_read_twice(project: Project) -> None:
     change_a_row(project)
-    insert(project, row(0, 2, "unclear"), row(0, 3, "found"))
-    ingest(project)
-    expected = Counter(["0-1", "0-2", "0-3", "found"])
-    for _ in range(2):
-        assert (copied(project), missed(project)) == (expected, {"2": 1})
-        ingest(project)
+    # One cursor value has an edited row and a new one. Another loses a row and gains one.
+    project.query("delete from {s}.events where message_id = '0-3'")
+    other = "(0, 3, 'other', 's0', 3, timestamp'2026-01-02T00:00:00Z')"
+    insert(project, row(0, 2, "beside", 2), other)
+    expected = Counter(["0-1", "0-2", "0-3", "beside", "other"])
+    for arguments in ((), (), ("--full-refresh",)):
+        ingest(project, *arguments)
+        assert copied(project) == expected
 
 
 @pytest.mark.usefixtures("verdicts_only")
@@ -287,9 +284,9 @@ def test_what_cannot_be_read_so_is_refused(project: Project) -> None:
 def test_rows_go_to_subscriptions(project: Project) -> None:
     create(project, subscriptions=[{"name": "all", "match": "all"}], rulesets=None)
     insert(project, row(0, 10), row(0, 10), row(1, 1))
-    project.run("--select", "+resequencer__spool", "+resequencer__missed_rows", as_of=AFTER)
+    project.run("--select", "+resequencer__spool", as_of=AFTER)
     insert(project, row(0, 10), row(0, 9), row(0, 7), row(1, 2))
-    project.run("--select", "+resequencer__spool", "+resequencer__missed_rows", as_of=AFTER)
+    project.run("--select", "+resequencer__spool", as_of=AFTER)
     spool = project.query("select message_id, message_uid from {s}.resequencer__spool")
     assert Counter(one["message_id"] for one in spool) == Counter(
         ["0-10", "0-10", "0-10", "1-1", "0-9", "0-7", "1-2"]
@@ -316,4 +313,3 @@ def test_what_has_been_forgotten_is_not_read_again(project: Project) -> None:
         "select cursor from {s}.resequencer__arrivals where kind = 'record' and file_path = '0'"
     )
     assert [one["cursor"] for one in rows] == [11]
-    assert not missed(project)

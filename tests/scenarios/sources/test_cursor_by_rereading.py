@@ -8,12 +8,10 @@ from collections import Counter
 import pytest
 from pyspark.sql import SparkSession
 from tests.support.partitioned_source import (
-    change_a_row,
     copied,
     create,
     ingest,
     insert,
-    missed,
     read,
     row,
 )
@@ -34,19 +32,6 @@ def test_behind_a_full_refresh_all_partitions_are_looked_at_again(project: Proje
     expected = Counter(f"{partition}-{offset}" for partition in (0, 1) for offset in (100, 101, 102))
     expected += Counter(["below", "late"])
     assert copied(project) == expected
-
-    # What was missed, and is gone by then: nothing is new, and nothing is missed any more.
-    project.query("update {s}.events set sequence_number = 9 where message_id = '1-102'")
-    insert(project, row(1, 102, "gone"))
-    ingest(project)
-    assert missed(project) == {"102": 1}
-    project.query("delete from {s}.events where message_id = 'gone'")
-    ingest(project, "--full-refresh")
-    assert not missed(project)
-    insert(project, row(0, 101, "late again"), row(1, 101, "late again"))
-    ingest(project)
-    assert copied(project) == expected + Counter(["late again"] * 2)
-    assert not missed(project)
 
 
 @pytest.mark.long(part="sources")
@@ -70,20 +55,6 @@ def test_what_retain_has_forgotten_is_not_new(project: Project) -> None:
     project.run_again(as_of="2026-06-01T00:07:00Z")
     assert read(project).keys() >= {"0-103", "late"}
     assert not read(project).keys() & {"0-101", "0-102", "below"}
-
-
-@pytest.mark.long(part="histories")
-def test_rows_beside_one_that_has_changed_are_missed_behind_a_full_refresh(project: Project) -> None:
-    change_a_row(project)
-    insert(project, row(0, 2, "unclear"))
-    expected = Counter(["0-1", "0-2", "0-3"])
-    # It cannot be told which of the two is new.
-    for arguments in ((), ("--full-refresh",), (), ("--full-refresh",)):
-        ingest(project, *arguments)
-        assert (copied(project), missed(project)) == (expected, {"2": 1})
-    project.query("update {s}.events set sequence_number = 1 where message_id = '0-2'")
-    ingest(project, "--full-refresh")
-    assert (copied(project), missed(project)) == (expected + Counter(["unclear"]), {})
 
 
 # Of partitions that are no whole number, and of several columns.
@@ -140,4 +111,3 @@ def test_a_run_reads_no_more_of_a_row_than_whether_it_is_new(project: Project, b
     ingest(project)
     expected += Counter({name: 1 for name in expected if name.endswith("-200")})
     assert copied(project) == expected
-    assert not missed(project)

@@ -171,7 +171,6 @@ def test_rows_at_below_and_above_the_cursor_count_as_they_should(
         (project.run_again if number else project.run)(as_of=said(clock))
         model.run(there, arrived, clock)
         assert messages(project) == {name: sorted(times) for name, times in model.counts_from.items()}
-        assert not project.query("select * from {s}.resequencer__missed_rows")
     if runs == 2:
         return
 
@@ -181,7 +180,6 @@ def test_rows_at_below_and_above_the_cursor_count_as_they_should(
     project.run_again("--full-refresh", as_of=said(clock))
     model.run(there, arrived, clock, rebuilds=True)
     assert messages(project) == {name: sorted(times) for name, times in model.counts_from.items()}
-    assert not project.query("select * from {s}.resequencer__missed_rows")
     rebuilt = contents(project)
     for outlet in ("released", "bypass", "failure"):
         assert Counter(decided[outlet]) <= Counter(rebuilt[outlet])
@@ -208,28 +206,65 @@ def test_rows_that_have_changed_are_not_read_twice(
     insert(project, *((str(at), f"m-{at}", at, DAY_ONE) for at in (1, 2, 3)))
     project.run(as_of=said(DAY_ONE + HOUR))
 
-    # m-2 is another now, so it is not known which of the two at 2 is new; at 3 it is.
+    # A load has an edited row and a new one.
     project.query("update {s}.events set sequence_number = 7 where message_id = 'm-2'")
-    insert(project, ("2", "unclear", 4, DAY_ONE), ("3", "found", 5, DAY_ONE))
+    insert(project, ("2", "beside", 4, DAY_ONE), ("3", "found", 5, DAY_ONE))
     project.run_again(as_of=said(DAY_ONE + 2 * HOUR))
-    assert messages(project) == {
-        "m-1": [DAY_ONE], "m-2": [DAY_ONE], "m-3": [DAY_ONE], "found": [DAY_ONE + HOUR],
-    }  # fmt: skip
-    missed = "select cursor, count, first_seen_at from {s}.resequencer__missed_rows"
-    ((position, count, seen),) = project.query(missed)
-    assert (position, count, seen.astimezone(UTC)) == ("2", 1, DAY_ONE + 2 * HOUR)
-    assert taken_in(project, capsys, 2) == {"found"}
+    expected = {name: [DAY_ONE] for name in ("m-1", "m-2", "m-3")}
+    expected |= {name: [DAY_ONE + HOUR] for name in ("beside", "found")}
+    assert messages(project) == expected
+    assert taken_in(project, capsys, 2) == {"beside", "found"}
 
-    # Another decoder makes other rows of them all.
+    # Another decoder changes every row. A late row makes the run compare them.
     decoder = {"message_id": "upper(message_id)"}
+    insert(project, ("1", "LATE", 6, DAY_ONE))
     project.run_again(as_of=said(DAY_ONE + 3 * HOUR), columns=decoder)
-    assert len(messages(project)) == 4
-    assert len(project.query(missed)) == 1
+    expected["LATE"] = [DAY_ONE + 2 * HOUR]
+    assert messages(project) == expected
     project.run_again("--full-refresh", as_of=said(DAY_ONE + 3 * HOUR), columns=decoder)
-    assert messages(project) == {
-        "M-1": [DAY_ONE], "M-2": [DAY_ONE], "M-3": [DAY_ONE], "UNCLEAR": [DAY_ONE], "FOUND": [DAY_ONE + HOUR],
+    assert messages(project) == {name.upper(): times for name, times in expected.items()}
+
+
+@pytest.mark.parametrize("format", ["delta", pytest.param("parquet", marks=pytest.mark.long(part="sources"))])
+def test_a_load_that_loses_and_gains_rows_loses_no_message(project: Project, format: str) -> None:
+    project.variables |= {
+        "landing": None, "arrivals_relation": f"{project.schema}.events", "arrivals_cursor": "load", "rulesets": RULESETS,
     }  # fmt: skip
-    assert not project.query(missed)
+    project.query("create schema if not exists {s}")
+    project.query(
+        f"create table {{s}}.events (load int, sequence_id string, sequence_number int, arrived_at timestamp) using {format}"
+    )
+
+    def write(how: str, *rows: tuple[int, str, int, int]) -> None:
+        values = (
+            f"({load}, '{name}', {number}, timestamp'{said(minute(at))}')" for load, name, number, at in rows
+        )
+        project.query(f"insert {how} {{s}}.events values {', '.join(values)}")
+
+    def run() -> tuple[list[str], bool]:
+        """The released messages, and whether the run has compared the table with the ledger."""
+        with project.captured_logs() as told:
+            project.run_for("ledger", as_of=said(DAY_ONE + HOUR))
+        rows = project.query(
+            "select concat(sequence_id, sequence_number), disposition from {s}.resequencer__ledger"
+            " where disposition in ('released', 'bypass', 'failure', 'pending')"
+        )
+        assert {row[1] for row in rows} == {"released"}
+        return sorted(row[0] for row in rows), any("1 row of the table was edited" in line for line in told)
+
+    kept = [(2, "K", 1, 2), (3, "R", 1, 3)]
+    write("into", (1, "A", 1, 0), (1, "A", 2, 1), (2, "gone", 1, 2), (3, "e", 1, 4), *kept)
+    first = ["A1", "A2", "K1", "R1", "e1", "gone1"]
+    assert run() == (first, False)
+
+    # Load 1 has expired, and its number comes again. Load 2 loses one row and gains one. A sequence in load 3 is edited.
+    write("overwrite", (1, "N", 1, 6), (1, "N", 2, 7), (2, "K", 2, 6), (3, "E", 1, 4), *kept)
+    second = sorted([*first, "N1", "N2", "K2"])
+    assert run() == (second, True)
+
+    # The stored proof shows that the old rows are as they were.
+    write("into", (4, "K", 3, 8))
+    assert run() == (sorted([*second, "K3"]), False)
 
 
 def taken_in(project: Project, capsys: pytest.CaptureFixture[str], batch: int) -> set[str]:
