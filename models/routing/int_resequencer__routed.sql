@@ -60,7 +60,7 @@ keyed as (
     select
         *,
         case when ruleset is not null then {{ by_ruleset('order_group') }} end as order_group,
-        {{ by_ruleset('group') }} as group_key,
+        {{ without_typed_blanks(by_ruleset('group')) }} as group_key,
         {{ by_ruleset('has_group') }} as has_group,
         {% if has_composites -%}
         {{ by_ruleset('first_key') }} as first_key,

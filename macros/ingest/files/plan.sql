@@ -49,6 +49,8 @@
             {%- do to_survey.append(dict(file, before=state, may_wait=may_wait)) -%}
         {%- elif modules.re.search('(?i)[.](zip|xlsx|tgz|tar([.]\\w+)?)$', file.path) -%}
             {%- do notices.setdefault('archive', []).append(file.path) -%}
+        {%- elif modules.re.search('[.](snappy|lz4)$', file.path) and landing.format not in ['parquet', 'avro'] -%}
+            {%- do notices.setdefault('blocks', []).append(file.path) -%}
         {%- elif landing.get('protocol') -%}
             {%- do notices.setdefault('protocol', []).append(file.path) -%}
         {%- else -%}

@@ -58,6 +58,8 @@
             ~ ' Grant it, or begin their names with an underscore',
         'archive': 'are not read, because archives and workbooks need the Python readers'
             ~ ' (' ~ page ~ '#without-python). Unpack them',
+        'blocks': 'are not read, because Spark takes a truncated Snappy or LZ4 file for a whole one, and only the Python readers check it'
+            ~ ' (' ~ page ~ '#without-python). Compress them with gzip',
         'protocol': 'are not read, because HL7 and FIX need the Python readers, which fetch no remote file above 128 MiB. Split them',
         'misnamed': 'are not read, because their names are not UTF-8. Rename them',
         'unavailable': 'could not be fetched from their storage. They are tried again in the next run',

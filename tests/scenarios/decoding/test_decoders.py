@@ -150,12 +150,13 @@ XML_RECORDS: dict[str, list[Any]] = {
     # More elements than a parser that calls itself for each could go down.
     f"<Order number='1'>{'<a>' * 100_000}{'</a>' * 100_000}</Order>": ["1", None, None, None],
 }
-NO_XML = [
-    "", " ", "x", "{}", "<", "<>", "<!", "<?xml?>", "<Order", "<Order number='1'>", "<Order number='1'><Lines></Order>", ORDER[:-20],
+NO_XML = ["", " ", "x", "{}", "<?xml?>", None]
+BROKEN_XML = [
+    "<", "<>", "<!", "<Order", "<Order number='1'>", "<Order number='1'><Lines></Order>", ORDER[:-20],
     "<Order number='1'/><Order number='2'/>", "<Order number='1'/> and more", "<Order number='1' number='2'/>", "<Order number='1'>&e;</Order>",
     "<Order number='1'>\x01</Order>", "<Order number=1/>", f"<!DOCTYPE Order [{ENTITIES}]><Order number='1'>&e11;</Order>",
     '<!DOCTYPE Order SYSTEM "file:///etc/passwd"', '<!DOCTYPE Order [<!ENTITY e SYSTEM "file:///etc/passwd">]><Order number="&e;"/>',
-    "<Order number='1'>" + "<a>" * 100_000, "<" * 100_000, "<!--" * 100_000, None,
+    "<Order number='1'>" + "<a>" * 100_000, "<" * 100_000, "<!--" * 100_000,
 ]  # fmt: skip
 XML: Expected = {
     f"xml({path!r}, 'text')": [*(found[place] for found in XML_RECORDS.values()), *[None] * len(NO_XML)]
@@ -396,13 +397,10 @@ def test_what_stands_where(decoder: str, session: SparkSession, sql: dict[str, s
 XML_NUMBER = "xml('/Order/@number', 'text')"
 
 
-def test_ten_thousand_broken_documents_stop_nothing(session: SparkSession, sql: dict[str, str]) -> None:
-    """More than Spark may raise an error over in one run: none of them raises one."""
-    broken = [text for text in NO_XML if text is not None and len(text) < 2000]
-    texts = [(broken[number % len(broken)],) for number in range(10_000)]
-    frame = session.createDataFrame([*texts, ("<Order number='1'/>",)], "text string").repartition(2)
-    found = frame.selectExpr(f"{sql[XML_NUMBER]} as number").where("number is not null")
-    assert [row["number"] for row in found.collect()] == ["1"]
+def test_a_broken_document_is_an_error_and_no_null(session: SparkSession, sql: dict[str, str]) -> None:
+    frame = session.createDataFrame([(text,) for text in [*BROKEN_XML, "<Order/>"]], "text string")
+    tried = frame.selectExpr("text", f"try_to_binary(coalesce({sql[XML_NUMBER]}, 'null'), 'utf-8') as found")
+    assert [row["text"] for row in tried.collect() if row["found"] is not None] == ["<Order/>"]
 
 
 WRONG = {

@@ -22,7 +22,7 @@ def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
             "sequence_id,sequence_number,arrived_at,amount,body",
             's,2,2026-03-01T10:02:00Z,1,"two, quoted"',
             "",
-            "s,1,2026-03-01T10:01:00Z,2,one",
+            " s\t,1,2026-03-01T10:01:00Z,2,one",
         ],
     )
     project.land(
@@ -47,6 +47,26 @@ def test_csv_goes_by_the_header_of_each_file(project: Project) -> None:
         ("undecodable", "too,few"),
         ("undecodable", "1,2026-03-01T10:03:00Z,4,s,too,many"),
     ]
+    assert {row[0] for row in project.query("select group_key from {s}.int_resequencer__routed")} == {
+        "s",
+        None,
+    }
+
+
+@pytest.mark.long(part="files")
+def test_a_stored_sequence_keeps_the_blanks_around_its_name(project: Project) -> None:
+    header, at = "sequence_id,sequence_number,arrived_at", "2026-03-01T10:00:00Z"
+    project.format = "csv"
+    project.land("a.csv", [header, f"a,1,{at}", f"b,1,{at}"])
+    project.run_for("ledger")
+    # Release 0.9.0 kept all blanks.
+    project.query("update {s}.resequencer__ledger set sequence_id = 'a ' where sequence_id = 'a'")
+    project.land("b.csv", [header, f"a ,2,{at}", f"b ,2,{at}"])
+    project.run_for("ledger")
+    released = (
+        "select sequence_id, sequence_number from {s}.resequencer__ledger where disposition = 'released'"
+    )
+    assert sorted(map(tuple, project.query(released))) == [("a ", 1), ("a ", 2), ("b", 1), ("b", 2)]
 
 
 @pytest.mark.long(part="files")

@@ -144,7 +144,7 @@ def test_a_copied_folder_is_not_read_again_and_no_file_vanishes(project, tmp_pat
     )
     warnings = ingest(project, python_models=False)
     assert named(warnings, "no permission", old) == {locked, f"day=1/{locked}"}
-    assert named(warnings, "gave no record", old) == {"framed.snappy"}
+    assert named(warnings, "truncated Snappy", old) == {"framed.snappy"}
 
     new = shutil.copytree(old, tmp_path / "copy" / old.name)
     (new / "other.json").write_text('{"message_id": "another file of that name"}\n')
