@@ -7,6 +7,7 @@ from collections import Counter
 from decimal import Decimal
 
 import pytest
+import yaml
 from tests.support.change_events import event
 from tests.support.every_macro import TYPES, write_models
 from tests.support.user_project import UserProject, call, merged_by
@@ -132,3 +133,44 @@ def test_a_refresh_keeps_the_rows_of_a_table_that_is_emptied_or_dropped_first(us
             (2, 2),
             (3, 3),
         ]
+
+
+@pytest.mark.skipif(ADAPTER != "databricks", reason="Only Databricks has these layouts.")
+def test_the_user_s_layout_counts_and_lets_no_two_merges_commit(user):
+    vectors = "delta.enableDeletionVectors"
+    configs = {
+        "plain": {},
+        "clustered": {"liquid_clustered_by": "id"},
+        "sorted": {"zorder": "id"},
+        "partitioned": {"partition_by": "verdict", "tblproperties": {vectors: "true"}},
+        "with_vectors": {"tblproperties": {vectors: "true"}},
+    }
+    properties = {"models": [{"name": name, "config": config} for name, config in configs.items()]}
+    (user.root / "models/layouts.yml").write_text(yaml.safe_dump(properties))
+    table = user.replace("scans", "id int, n int", [(1, 1), (1, 3)])
+    ordered = call(
+        "resequence", table, sequence="id", number="n", arrived_at="timestamp_seconds(n)", store="delta"
+    )
+    user.models(**dict.fromkeys(configs, ordered), iceberg=ordered.replace("'delta'", "'iceberg'"))
+    errors = user.errors("run")
+    assert sorted(errors) == ["iceberg", "with_vectors"]
+    assert "merges only into Delta tables" in errors["iceberg"]
+    assert "two concurrent runs could both commit" in errors["with_vectors"]
+
+    # Databricks turns deletion vectors on by default.
+    user.rows(f"alter table {{s}}.clustered set tblproperties ('{vectors}' = 'true')")
+    user.rows("insert into {s}.scans values (1, 2)")
+    user.dbt("run", "--exclude", *errors)
+    for name, has_vectors in {
+        "plain": None,
+        "clustered": "false",
+        "sorted": None,
+        "partitioned": "true",
+    }.items():
+        assert user.rows(f"select n from {{s}}.{name} where verdict = 'released' order by 1") == [
+            (1,),
+            (2,),
+            (3,),
+        ]
+        assert dict(user.rows(f"show tblproperties {{s}}.{name}")).get(vectors) == has_vectors
+    assert "id" in dict(user.rows("show tblproperties {s}.clustered"))["clusteringColumns"]

@@ -2,6 +2,7 @@
 
 import gzip
 import json
+import shutil
 import time
 from fractions import Fraction
 
@@ -52,6 +53,18 @@ def test_store_sets_the_manual_s_config_unless_the_model_overrides_it(user):
     assert configs["history"].unique_key == ["shop", "id", "version_number"]
 
 
+def test_state_modified_sees_a_variable_in_the_call(user):
+    model = call("resequence", "'a.b'", **ORDER, store="delta").replace(
+        ") }}", ", bake_time=var('wait', '1m')) }}"
+    )
+    user.models(bare=model, configured="{{ config(tags='a') }}" + model, other="select 1")
+    user.dbt("parse", "--write-json")
+    shutil.copytree(user.root / "target", user.root / "production")
+    slim = ["ls", "--select", "state:modified", "--state", str(user.root / "production"), "--output", "name"]
+    assert user.dbt(*slim) == []
+    assert user.dbt(*slim, "--vars", "wait: 2m") == ["bare", "configured"]
+
+
 def test_an_incremental_model_stores_a_new_column_or_stops(user):
     def land(*values):
         user.rows(
@@ -69,17 +82,24 @@ def test_an_incremental_model_stores_a_new_column_or_stops(user):
         written_state=merged_by("id") + call("latest_state", table, **STATE),
         written_cte=merged_by("id") + cte + call("latest_state", "'own'", **STATE),
     )
+    own = {"delta.dataSkippingStatsColumns": "id,_run"}
+    properties = {"models": [{"name": "own_statistics", "config": {"tblproperties": own}}]}
+    (user.root / "models/own.yml").write_text(yaml.safe_dump(properties))
+    user.models(own_statistics=call("resequence", table, **ORDER, store=FILE_FORMAT))
     user.dbt("run")
-    user.rows("alter table {s}.events add columns (weight int)")
-    land(2, ", 70")
-    errors = user.errors("run")
+    assert set(own.items()) <= set(user.rows("show tblproperties {s}.own_statistics"))
+    if FILE_FORMAT == "delta":
+        user.rows("alter table {s}.events set tblproperties ('delta.feature.timestampNtz' = 'supported')")
+    user.rows("alter table {s}.events add columns (weight int, local timestamp_ntz)")
+    land(2, ", 70", ", timestamp_ntz '2026-01-31 12:00:00'")
+    errors = user.errors("run", "--exclude", "own_statistics")
     assert sorted(errors) == ["written", "written_cte", "written_state"]
     assert all(
         "The input has the new column weight. Fix: give the macro the argument store" in one
         for one in errors.values()
     )
-    assert user.rows("select weight from {s}.ordered order by n") == [(None,), (70,)]
-    assert user.rows("select weight from {s}.latest") == [(70,)]
+    assert user.rows("select weight, hour(local) from {s}.ordered order by n") == [(None, None), (70, 12)]
+    assert user.rows("select weight, hour(local) from {s}.latest") == [(70, 12)]
     assert user.rows("select n from {s}.ignoring") == [(2,)]
     if FILE_FORMAT == "delta":
         assert ("delta.dataSkippingStatsColumns", "_run,settled_run,settled_at,at") in user.rows(

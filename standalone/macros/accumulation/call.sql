@@ -88,6 +88,7 @@
     {%- do resequencer.configure_store(store, names.state_run, dict(layout, **resequencer.statistics_config(store, cursors))) -%}
     {%- if resequencer.is_parsing_model() -%}
         {#- The hook reads the arguments, and state:modified compares them. -#}
-        {%- do config(meta={'resequencer_accumulation': arguments}, post_hook=['{{ resequencer.keep_states_quick() }}']) -%}
+        {%- do resequencer.configure_meta({'resequencer_accumulation': arguments}) -%}
+        {%- do config(post_hook=['{{ resequencer.keep_states_quick() }}']) -%}
     {%- endif -%}
 {%- endmacro %}

@@ -24,6 +24,8 @@
         {%- do resequencer._check_accumulating_model(call, releases) if resequencer.is_incremental_model() -%}
         {%- do resequencer._check_continued_states(call, releases, cursor.types, stored.run) if cursor.types -%}
         {%- do resequencer._check_whole_sequences(call, releases) if has_all_rows and not stored.run -%}
+        {%- do resequencer.allow_new_columns(releases.columns, cursor.types) if cursor.types -%}
+        {%- do resequencer.prepare_databricks_table(cursor.types) -%}
     {%- endif -%}
 
     {%- do return(dict(

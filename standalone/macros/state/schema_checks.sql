@@ -29,7 +29,12 @@
     {%- endif -%}
     {%- set checks = resequencer._order_checks(spec, feed, previous_run) + checks -%}
 
-    {%- set input_types = feed.input_types(feed, checks | map(attribute='sql') | unique(case_sensitive=true) | list) -%}
+    {%- set new = [] -%}
+    {%- for name, sql in spec.columns.items() if resequencer.stored_column(name, types) == 'null' -%}
+        {%- do new.append(sql) -%}
+    {%- endfor -%}
+    {%- set input_types = feed.input_types(feed, (checks | map(attribute='sql') | list + new) | unique(case_sensitive=true) | list) -%}
+    {%- do resequencer.allow_new_columns(dict(input_types.items() | selectattr(0, 'in', new)), types) -%}
     {%- set same_types = [] -%}
     {%- for name, sql in spec.columns.items() if sql in input_types and input_types[sql] == types.get(name) -%}
         {%- do same_types.append(name) -%}

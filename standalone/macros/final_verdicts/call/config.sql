@@ -7,7 +7,7 @@
         {#- The parse cannot name a subquery's table, because a ref() then gives this model itself. -#}
         {%- set name = none if relation is not string else 'subquery' if '(' in relation and this | string in relation else relation -%}
         {%- set input = {'name': name, 'loaded_at': rule.loaded_at} -%}
-        {%- do config(meta={'resequencer_arguments': noted, 'resequencer_input': input}) -%}
+        {%- do resequencer.configure_meta({'resequencer_arguments': noted, 'resequencer_input': input}) -%}
         {%- do config(post_hook=[
             '{{ resequencer.drop_copy_of_model() }}', '{{ resequencer.print_run_counts() }}', '{{ resequencer.keep_model_quick() }}',
         ]) -%}
@@ -23,7 +23,7 @@
         {%- do plain_times.append(sql) -%}
     {%- endfor -%}
 
-    {%- set layout = {} if 'liquid_clustered_by' in written else {'partition_by': names.verdict} -%}
+    {%- set layout = {'partition_by': names.verdict} if resequencer.sets_layout() else {} -%}
     {%- if store != 'iceberg' and not written | select('in', ['file_format', 'predicates', 'target_alias']) | list -%}
         {%- do layout.update(incremental_predicates=[resequencer.safe_predicates('DBT_INTERNAL_DEST', names)[0]]) -%}
     {%- endif -%}

@@ -41,6 +41,8 @@
     {%- set rule = resequencer._typed_rule(rule, rows, schema, types) -%}
     {%- do resequencer.check_stored_rows(stored) -%}
     {%- do resequencer.check_new_columns(schema.types, types) if exists -%}
+    {%- do resequencer.allow_new_columns(schema.types, types) if exists -%}
+    {%- do resequencer.prepare_databricks_table(types) -%}
     {#- A failure is final, so a wrong argument stops the first run. The query makes this check for a CTE, and after a pre-hook. -#}
     {%- set is_checked = stored.run == 0 and not resequencer.is_partial_run() and not resequencer.has_pre_hook()
         and resequencer.check_valid_rows(rows, rule, stops=resequencer.is_incremental_model(), is_first_run=true) -%}
