@@ -66,6 +66,7 @@ $(TOOLS_READY): $(READY) requirements-dev.txt
 	@touch $@
 
 # The copy keeps Spark's tables and dbt's link to the package out of standalone/.
+example: export RESEQUENCER_UMASK ?= $(shell umask)
 example: installed ## Build the example of the macros, and print its tables.
 	@rm -rf target/example && mkdir -p target && cp -R standalone target/example
 	@cd target/example/example && "$(abspath $(BIN))/dbt" --quiet deps && "$(abspath $(BIN))/dbt" build $(value ARGS)

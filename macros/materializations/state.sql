@@ -75,7 +75,7 @@
         {%- endif %}
     {%- endset -%}
 
-    {%- call main_statement() -%}
+    {%- call statement('main') -%}
         insert into {{ this }} replace where {{ [is_new, write.replaces] | select | join(' or ') }}
         {{ guarded_rows(rows, write.number) }}
     {%- endcall -%}
@@ -124,7 +124,7 @@
 {%- endmacro %}
 
 {% macro _create_table(command, query) -%}
-    {%- call main_statement() -%}
+    {%- call statement('main') -%}
         {{ command }} {{ this }} {{ delta_table_clauses(model, replaced=load_relation(this)) }}
         as {{ query }}
     {%- endcall -%}

@@ -46,7 +46,7 @@
     {%- set has_contract = config.get('contract').enforced -%}
     {%- if has_contract and existing is not none -%}
         {%- do resequencer.check_model_query(query, model.name) if adapter.type() != 'sparksession' -%}
-        {%- do get_assert_columns_equivalent(resequencer.escaped_for_adapter(query)) -%}
+        {%- do get_assert_columns_equivalent(query) -%}
     {%- endif -%}
 
     {%- do adapter.drop_relation(existing) if existing is not none and not existing.is_view -%}
@@ -65,7 +65,7 @@
     -#}
     {%- if has_contract and existing is none and not resequencer._has_listed_columns(view) -%}
         {%- do resequencer.run_query('drop view ' ~ view) -%}
-        {%- do get_assert_columns_equivalent(resequencer.escaped_for_adapter(query)) -%}
+        {%- do get_assert_columns_equivalent(query) -%}
         {%- do resequencer.run_query(creation) -%}
     {%- endif -%}
 {%- endmacro %}
@@ -122,7 +122,7 @@
 {% macro _commented_columns(query) -%}
     {#- The view's column list. Descriptions are cut to the 256 characters that a Hive metastore allows. -#}
     {%- set columns = [] -%}
-    {%- for name in get_columns_in_query(resequencer.escaped_for_adapter(query)) -%}
+    {%- for name in get_columns_in_query(query) -%}
         {%- set text = model.columns.get(name, {}).get('description', '') | truncate(256, true, '…', 0) -%}
         {%- do columns.append(resequencer.quoted_name(name) ~ (' comment ' ~ resequencer.sql_text(text) if text)) -%}
     {%- endfor -%}

@@ -15,6 +15,8 @@ example:
         spark.driver.host: 127.0.0.1
         spark.authenticate: "true"
         spark.ui.enabled: "false"
+        # Hadoop ignores the umask of the process. `make example` passes it on.
+        spark.hadoop.fs.permissions.umask-mode: "{{ env_var('RESEQUENCER_UMASK', '077') }}"
         # These four suit small tables in a terminal.
         spark.sql.shuffle.partitions: "4"
         spark.databricks.delta.snapshotPartitions: "1"
@@ -27,4 +29,4 @@ example:
         # The Spark in the repository's .venv has Delta's jars. For another Spark, add the line of its version.
         # spark.jars.packages: io.delta:delta-spark_4.3_2.13:4.5.0    # Spark 4.3
         # spark.jars.packages: io.delta:delta-spark_4.1_2.13:4.4.0    # Spark 4.1
-        # spark.jars.packages: io.delta:delta-spark_2.12:3.3.2        # Spark 3.5.5
+        # spark.jars.packages: io.delta:delta-spark_2.12:3.3.3        # Spark 3.5

@@ -73,7 +73,7 @@ def test_the_example_builds(user):
 def test_make_example():
     # An outer make would pass pytest's ARGS on to dbt.
     command = ["make", "example", "ARGS="]
-    output = subprocess.check_output(command, cwd=ROOT, text=True, stderr=subprocess.STDOUT)
+    output = subprocess.check_output(command, cwd=ROOT, text=True, stderr=subprocess.STDOUT, umask=0o077)
     assert_prints_the_manual_s_tables(output)
     # Java prints these warnings for options that Spark's launcher always adds.
     unavoidable = {
@@ -81,3 +81,6 @@ def test_make_example():
         "WARNING: package sun.security.action not in java.base",
     }
     assert set(re.findall(r".*(?:WARN[^=]|ERROR[^=]|log level|log4j).*", output)) <= unavoidable
+    tables = list((ROOT / "target/example").rglob("*.parquet"))
+    assert tables
+    assert [file for file in tables if file.stat().st_mode & 0o077] == []

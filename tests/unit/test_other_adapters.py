@@ -1,9 +1,7 @@
 """What other adapters do to a statement, by their source code, and the names that the commands use."""
 
-import ast
 import re
 import shutil
-from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -12,11 +10,9 @@ from tests.support.project import ROOT
 from resequencer.relations import named_by_dbt
 
 
-def test_a_statement_survives_the_python_literal_of_glue(call_macro):
-    query, sent = "select '\\\\d' rlike ''" + "'\\''", []
-    dbt = SimpleNamespace(run_query=sent.append)
-    call_macro("run_query", context={"target": {"type": "glue"}, "dbt": dbt}, sql=query)
-    assert ast.literal_eval("'" * 3 + sent[0] + "'" * 3) == query
+def test_an_adapter_that_alters_texts_is_refused(call_macro):
+    with pytest.raises(Exception, match="dbt-glue is not supported"):
+        call_macro("sql_text", context={"target": {"type": "glue"}}, value="a")
 
 
 def test_a_glob_survives_fabrics_removal_of_comments(call_macro):

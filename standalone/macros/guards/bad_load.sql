@@ -18,7 +18,7 @@
 {% macro bad_load_error(bad_count, row_count, cause) -%}
     {#- SQL for the error, from SQL for its parts. -#}
     'Most rows of a load are bad: ' || {{ bad_count }} || ' of ' || {{ row_count }} || '. ' || {{ cause }}
-                || {{ resequencer.plain_text(
+                || {{ resequencer.sql_text(
                     " Nothing is written. Fix: correct the input or the call. To accept the load, run once with --vars"
                     ~ " '{resequencer__accept_bad_load: true}'."
                 ) }}

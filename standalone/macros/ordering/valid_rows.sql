@@ -72,7 +72,7 @@
     'No row of the input is valid. Fix: ' || case
                 {%- for condition, fix in fixes.items() if fix %}
                 when {{ condition }}
-                    then {{ resequencer.plain_text(fix) }}
+                    then {{ resequencer.sql_text(fix) }}
                 {%- endfor %}
             end
 {%- endmacro %}

@@ -40,14 +40,14 @@
     {%- for name in spec.key if resequencer.is_incremental_model() -%}
         {%- do faults.append({
             'holds': '_key.' ~ resequencer.quoted_name(name) ~ ' is null and not is_truncate',
-            'error': resequencer.plain_text('The key column ' ~ name ~ ' is null, and a merge cannot match that. Filter or fill it.'),
+            'error': resequencer.sql_text('The key column ' ~ name ~ ' is null, and a merge cannot match that. Filter or fill it.'),
         }) -%}
     {%- endfor -%}
     {%- for sql, kind in feed.text_kinds.items() if kind -%}
         {%- set text = 'string(' ~ feed.order_values[sql].replace('sort_key', '_given') ~ ')' -%}
         {%- do faults.append({
             'holds': feed.order_values[sql] ~ ' is null and ' ~ text ~ " <> ''", 'is_of_order': true,
-            'error': resequencer.plain_text(resequencer.unordered_text_error(sql)) ~ " || ' A row has: ' || left(" ~ text ~ ', 100)',
+            'error': resequencer.sql_text(resequencer.unordered_text_error(sql)) ~ " || ' A row has: ' || left(" ~ text ~ ', 100)',
         }) -%}
     {%- endfor -%}
     {%- do return(faults) -%}

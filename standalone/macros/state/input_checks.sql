@@ -32,7 +32,7 @@
     {%- set is_deleted, order = 'coalesce(' ~ (spec.deleted_when or 'false') ~ ', false)', feed.first_order -%}
     {%- if not (spec.deleted_when and order) -%}{%- do return(is_deleted) -%}{%- endif -%}
     {{ is_deleted }}
-                and if(isnull({{ order }}), raise_error({{ resequencer.plain_text(resequencer._unordered_delete_error(order)) }}), true)
+                and if(isnull({{ order }}), raise_error({{ resequencer.sql_text(resequencer._unordered_delete_error(order)) }}), true)
 {%- endmacro %}
 
 {% macro _unordered_delete_error(part) -%}

@@ -29,7 +29,7 @@
         try_cast({{ expression }} as bigint),
         case
             when {{ resequencer.is_formatted_number(expression) }} then null
-            when {{ expression }} rlike {{ resequencer.sql_pattern('^\\s*[+-]?[0-9]+[.]0*\\s*$') }}
+            when {{ expression }} rlike {{ resequencer.sql_text('^\\s*[+-]?[0-9]+[.]0*\\s*$') }}
                 then try_cast(split_part({{ expression }}, '.', 1) as bigint)
             when {{ expression }} rlike '[0-9][.]?[eE]' and {{ resequencer.as_exact_decimal(expression) }} % 1 = 0
                 then try_cast(try_cast({{ expression }} as decimal(20, 0)) as bigint)
@@ -43,7 +43,7 @@
         1.23457E+11 has lost digits. Only such an exponent has a sign and two digits, and more places than the number has.
     -#}
     (
-        {{ expression }} rlike {{ resequencer.sql_pattern('^\\s*[+-]?[1-9][0-9]{0,2}[.]000\\s*$') }}
+        {{ expression }} rlike {{ resequencer.sql_text('^\\s*[+-]?[1-9][0-9]{0,2}[.]000\\s*$') }}
         or try_cast(nullif(regexp_extract({{ expression }}, 'E[+]([0-9]{2,3})(?![0-9])', 1), '') as int)
             > length(regexp_extract({{ expression }}, '[.]([0-9]*)', 1))
     )
@@ -61,7 +61,7 @@
     {%- set number = '^\\s*[+-]?([0-9]{1,100}([.][0-9]{0,100})?|[.][0-9]{1,100})([eE][+-]?[0-9]{1,9})?\\s*$' -%}
     case
         when
-            {{ expression }} rlike {{ resequencer.sql_pattern(number) }}
+            {{ expression }} rlike {{ resequencer.sql_text(number) }}
             and length(regexp_extract({{ expression }}, '[.]([0-9]*?)0*(?![0-9])', 1))
             - coalesce(try_cast(nullif(regexp_extract({{ expression }}, '[eE]([+-]?[0-9]+)', 1), '') as int), 0) <= 18
             then try_cast({{ expression }} as decimal(38, 18))

@@ -54,7 +54,7 @@
 {% macro _sort_decimal(sql, type) -%}
     {#- A number with 18 places. Text such as 1.001 is invalid, because many countries write a thousand and one in that way. -#}
     {%- set of_number, text = 'try_cast(string(' ~ sql ~ ') as decimal(38, 18))', resequencer.text_of(sql, type) -%}
-    {%- set is_ambiguous = text ~ ' rlike ' ~ resequencer.sql_pattern('^\\s*[+-]?[1-9][0-9]{0,2}[.][0-9]{3}\\s*$')
+    {%- set is_ambiguous = text ~ ' rlike ' ~ resequencer.sql_text('^\\s*[+-]?[1-9][0-9]{0,2}[.][0-9]{3}\\s*$')
         ~ ' or ' ~ resequencer.is_formatted_number(text) -%}
     {%- set of_text = 'if(' ~ is_ambiguous ~ ', null, ' ~ resequencer.as_exact_decimal(text) ~ ')' -%}
     {%- do return(resequencer.conversion(type, {
@@ -70,7 +70,7 @@
 
 {% macro is_time_key(sql, type=none) -%}
     {#- SQL for whether a sort key is read as a time. It is 'true' or 'false' if the type decides that. Text of digits is a number. -#}
-    {%- set number = resequencer.sql_pattern('^\\s*[+-]?[0-9]*+[.]?[0-9]*+([eE][+-]?[0-9]+)?\\s*$') -%}
+    {%- set number = resequencer.sql_text('^\\s*[+-]?[0-9]*+[.]?[0-9]*+([eE][+-]?[0-9]+)?\\s*$') -%}
     {%- do return(resequencer.conversion(type, {
         'timestamp|timestamp_ntz|date': 'true',
         '(tiny|small|big)?int|decimal.*|float|double|binary': 'false',
@@ -84,7 +84,7 @@
         or each number in it has leading zeros. So item-9 is not plain, because item-10 would come before it.
     -#}
     {%- set id, unpadded = '(?![0-9]{8}t)[0-9a-z]{20,}$|[0-9a-f]{8}-[0-9a-f-]{27}$', '(?<![0-9])([1-9]|0(?![0-9]))' -%}
-    {{ text }} rlike {{ resequencer.sql_pattern('(?is)^(?=.*\\p{L})(' ~ id ~ '|(?!.*' ~ unpadded ~ '))') }}
+    {{ text }} rlike {{ resequencer.sql_text('(?is)^(?=.*\\p{L})(' ~ id ~ '|(?!.*' ~ unpadded ~ '))') }}
 {%- endmacro %}
 
 {% macro timer_start(arrived_us, number, is_time, is_planned) -%}

@@ -3,29 +3,20 @@
     {%- if value is none -%}
         {%- do return('cast(null as string)') -%}
     {%- endif -%}
+    {%- if target.type == 'glue' -%}
+        {%- do exceptions.raise_compiler_error('dbt-glue is not supported, because it alters the texts in SQL. Fix: use dbt-spark.') -%}
+    {%- endif -%}
     {#- Spark replaces ${name} with a setting or an environment variable, even inside a literal. dbt-fabricspark removes /* … */. -#}
     {%- set escaped = (value | string).replace('\\', '\\\\').replace("'", "\\'").replace('${', '$\\{') -%}
     {%- do return("'" ~ (escaped.replace('/*', '/\\*') if target.type == 'fabricspark' else escaped) ~ "'") -%}
-{%- endmacro %}
-
-{% macro plain_text(text) -%}
-    {#- Like sql_text, but an apostrophe needs no backslash, which dbt-glue would remove. -#}
-    {%- set literals = resequencer.text_literals(text.split("'")) -%}
-    {%- do return('concat_ws(char(39), ' ~ literals ~ ')' if "'" in text else literals) -%}
 {%- endmacro %}
 
 {% macro text_literals(texts) -%}
     {% for text in texts %}{{ resequencer.sql_text(text) }}{{ ', ' if not loop.last }}{% endfor %}
 {%- endmacro %}
 
-{% macro sql_pattern(pattern) -%}
-    {#- A constant for a regular expression of this package. dbt-glue halves backslashes, so a tilde stands for each. -#}
-    {%- set literal = resequencer.sql_text(pattern.replace('\\', '~')) -%}
-    {%- do return('replace(' ~ literal ~ ", '~', char(92))" if '\\' in pattern else literal) -%}
-{%- endmacro %}
-
 {% macro pattern_of_text(text) -%}
-    {#- A regular expression that matches exactly this text. It avoids backslashes where it can, because dbt-glue halves them. -#}
+    {#- A regular expression that matches exactly this text. -#}
     {%- for one in text | list -%}
         {{ '\\' ~ one if one in '\\^[]' else '[' ~ one ~ ']' if one in '.*$|?+(){}' else one }}
     {%- endfor -%}

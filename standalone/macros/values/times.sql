@@ -63,17 +63,17 @@
         '(?:[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}|[0-9]{8})(?:T(?:' ~ extended ~ '|' ~ basic ~ ')| +' ~ extended ~ ')' ~ zone,
         '(?:19|20)[0-9]{10}(?:[0-9]{2}(?:[.][0-9]+)?)?(?:[+-][0-9]{4})?',
     ] -%}
-    {%- set parts = resequencer.sql_pattern(
+    {%- set parts = resequencer.sql_text(
         '^\\s*(\\d{4})-?(\\d\\d?)-?(\\d\\d?)(?:[Tt -]*(\\d\\d?):?(\\d\\d?)?:?(\\d\\d?)?(?:[.,](\\d+))?)? *(\\S*)\\s*$'
     ) -%}
     {%- set found = resequencer._regex_groups(text, parts, ['year', 'month', 'day', 'hour', 'minute', 'second', 'fraction', 'zone']) -%}
     case
         -- The most common formats need no rewriting.
-        when {{ text }} rlike {{ resequencer.sql_pattern('^' ~ in_range ~ usual ~ '(Z|[+-][0-9]{2}:[0-9]{2})$') }}
+        when {{ text }} rlike {{ resequencer.sql_text('^' ~ in_range ~ usual ~ '(Z|[+-][0-9]{2}:[0-9]{2})$') }}
             then try_cast({{ text }} as timestamp)
-        when {{ text }} rlike {{ resequencer.sql_pattern('^' ~ in_range ~ usual ~ '$') }}
+        when {{ text }} rlike {{ resequencer.sql_text('^' ~ in_range ~ usual ~ '$') }}
             then try_cast(concat({{ text }}, 'Z') as timestamp)
-        when {{ text }} rlike {{ resequencer.sql_pattern('(?i)^\\s*+' ~ in_range ~ refused ~ '(?:' ~ forms | join('|') ~ ')\\s*$') }}
+        when {{ text }} rlike {{ resequencer.sql_text('(?i)^\\s*+' ~ in_range ~ refused ~ '(?:' ~ forms | join('|') ~ ')\\s*$') }}
             then
                 try_cast({{ resequencer._iso_8601_text(found) }} as timestamp)
                 + case
@@ -146,19 +146,19 @@
     {%- set with_time = resequencer._rewritten(with_date, time_steps) -%}
     {%- set zone = '[+-]\\d\\d:?\\d\\d|(?!ACT|ART|ECT|[ABCINPS]ST)[A-Z][\\w/+-]*' -%}
     {%- set whole = '^(?!000[01]|9999)\\d{4}-\\d\\d?-\\d\\d? \\d\\d?:\\d\\d:\\d\\d[.]\\d+ (?:' ~ zone ~ ')$' -%}
-    {%- set weekdays = resequencer.sql_pattern('(?i)^\\s*(mon|tue|wed|thu|fri|sat|sun)') -%}
+    {%- set weekdays = resequencer.sql_text('(?i)^\\s*(mon|tue|wed|thu|fri|sat|sun)') -%}
     {%- set weekday = 'initcap(regexp_extract(' ~ text ~ ', ' ~ weekdays ~ ', 1))' -%}
     when
         {{ text }} rlike '^[^#]{8,100}$'
         and {{ weekday }} in ('', date_format(try_cast(regexp_extract({{ with_date }}, '^[0-9-]+', 0) as date), 'E'))
-        then try_cast(regexp_extract({{ with_time }}, {{ resequencer.sql_pattern(whole) }}, 0) as timestamp)
+        then try_cast(regexp_extract({{ with_time }}, {{ resequencer.sql_text(whole) }}, 0) as timestamp)
 {%- endmacro %}
 
 {% macro _rewritten(text, steps) -%}
     {#- SQL for a text after each step's pattern has been replaced, whatever its case. -#}
     {{ 'regexp_replace(' * steps | length }}{{ text }}
     {%- for pattern, replacement in steps -%}
-        , {{ resequencer.sql_pattern('(?i)' ~ pattern) }}, {{ resequencer.sql_pattern(replacement) }})
+        , {{ resequencer.sql_text('(?i)' ~ pattern) }}, {{ resequencer.sql_text(replacement) }})
     {%- endfor -%}
 {%- endmacro %}
 

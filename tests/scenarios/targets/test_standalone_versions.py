@@ -11,13 +11,12 @@ from tests.support.every_macro import write_models
 from tests.support.java import FEW_ROWS, SHORT_LIFE
 from tests.support.user_project import PACKAGE, merged_by
 
-# From Spark 3.5.6 on, Delta 3.3.2 cannot run dbt's `create or replace table` (delta-io/delta#4671).
 JARS = {
-    ("3.5.5", "delta"): ["io.delta:delta-spark_2.12:3.3.2", "io.delta:delta-storage:3.3.2"],
-    ("3.5.5", "iceberg"): ["org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.12.0"],
+    ("3.5.10", "delta"): ["io.delta:delta-spark_2.12:3.3.3", "io.delta:delta-storage:3.3.3"],
+    ("3.5.10", "iceberg"): ["org.apache.iceberg:iceberg-spark-runtime-3.5_2.12:1.12.0"],
     ("4.3.0", "delta"): ["io.delta:delta-spark_4.3_2.13:4.5.0", "org.apache.spark:spark-avro_2.13:4.3.0"],
 }
-ADAPTERS = {"databricks": "dbt-databricks~=1.12.0", "fabricspark": "dbt-fabricspark~=1.13.10"}
+ADAPTERS = {"databricks": "dbt-databricks>=1.12", "fabricspark": "dbt-fabricspark~=1.13.10"}
 # Later versions have no wheel, and their build downloads a binary.
 DBT_V2 = "dbt==2.0.0rc196"
 OFFLINE = {"DBT_SEND_ANONYMOUS_USAGE_STATS": "false", "DBT_DISABLE_VERSION_CHECK": "1", "DO_NOT_TRACK": "1"}
@@ -64,7 +63,7 @@ def test_the_macros_run_on_stock_dbt_spark(version, file_format):
         "incremental" if file_format == "iceberg" else "",
     ]
     # The oldest Spark also compiles its queries, as it does for users.
-    java = {"java": SHORT_LIFE} if (version, file_format) == ("3.5.5", "delta") else {}
+    java = {"java": SHORT_LIFE} if (version, file_format) == ("3.5.10", "delta") else {}
     run_tests(
         commands,
         *selection,

@@ -14,7 +14,6 @@ pytestmark = pytest.mark.long(part="versions")
 
 OUTPUTS = {
     "databricks": {"host": "127.0.0.1", "http_path": "/none", "token": "none", "catalog": "main"},
-    "glue": {"role_arn": "none", "region": "us-east-1", "workers": 2, "worker_type": "G.1X", "location": "s3://none"},
     "fabricspark": {
         "method": "livy", "livy_mode": "local", "livy_url": "http://127.0.0.1:9", "lakehouse": "shop", "spark_config": {"name": "none"},
     },

@@ -11,7 +11,7 @@
                 {%- for reason in reasons %}
                 {%- set text = resequencer.cause_of_failure(reason, none if reason == 'undecodable' else '%s', rule) %}
                 when '{{ reason }}'
-                    then replace({{ resequencer.plain_text(text | replace('is missing', 'is invalid')) }}, '%s', commonest.example)
+                    then replace({{ resequencer.sql_text(text | replace('is missing', 'is invalid')) }}, '%s', commonest.example)
                 {%- endfor %}
             end
     {%- endset -%}
