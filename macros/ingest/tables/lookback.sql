@@ -49,7 +49,8 @@
         A batch that ends below the window has no row in it. The rows of batches that resequencer__retain has removed are unknown.
     -#}
     {%- set limit = lookback_distance() if distance is none else distance -%}
-    {%- set lowest = survey.proof.lowest if limit is none else position_below(batch.arrivals_from, limit) -%}
+    {#- Only a scan shows the table's lowest position. The ledger's rows below it have expired. -#}
+    {%- set lowest = survey.proof.lowest if limit is none and not survey.late_count else position_below(batch.arrivals_from, limit) -%}
     {%- set query -%}
         select
             max(if(batch.arrivals_to is null or batch.arrivals_to < {{ lowest | tojson }}, batch.number, 0)) + 1 as since,

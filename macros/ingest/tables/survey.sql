@@ -2,7 +2,7 @@
     A run stores a `proof` of the table's rows. With it, the next run shows that the old rows are as they were, without comparing them.
     It has the entries of the model's proof (standalone/macros/loads/input_proof.sql), if the table allows those, and two more:
       checksum  a sum of the hashes of all rows, or none. It serves a table that is rewritten, or that has no Delta log
-      lowest    the lowest position
+      lowest    the lowest position that a scan has seen
 -#}
 
 {% macro survey_table(relation, cursor, proof, rows) -%}
