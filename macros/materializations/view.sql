@@ -64,16 +64,16 @@
         checked instead.
     -#}
     {%- if has_contract and existing is none and not resequencer._has_listed_columns(view) -%}
-        {%- do resequencer.run_query('drop view ' ~ view) -%}
+        {%- do run_query('drop view ' ~ view) -%}
         {%- do get_assert_columns_equivalent(query) -%}
-        {%- do resequencer.run_query(creation) -%}
+        {%- do run_query(creation) -%}
     {%- endif -%}
 {%- endmacro %}
 
 {% macro _has_listed_columns(view) -%}
     {#- Whether the catalog lists exactly the names and types of the model's YAML. -#}
     {%- set stored, listed = {}, {} -%}
-    {%- for row in resequencer.run_query('describe ' ~ view).rows -%}
+    {%- for row in run_query('describe ' ~ view).rows -%}
         {%- do stored.update({row[0]: row[1]}) -%}
     {%- endfor -%}
     {%- for column in model.columns.values() -%}

@@ -5,7 +5,8 @@
       known         the highest position that was read in that partition
       sign          1 for a row of the table, and -1 for a row of the lake
       place         a hash of the row
-      facts         a struct with its id, sequence, key, arrival, contents and text, and with is_failure
+      batch         for a row of the lake, the run that has read it
+      facts         a struct with its id, sequence, key, arrival, contents and text, and with is_failure for a row that could not be routed
 -#}
 
 {% macro late_rows_by_partition(both, newest_arrival='null') -%}
@@ -57,15 +58,17 @@
         from (
             select
                 *,
-                max(least(present_count, known_count)) over (partition by path, intake) = 0 as is_load_changed,
+                -- Rows that came late do not count, because they may have come after the edit.
+                not min(batch) over load <=> min(if(present_count > 0, batch, null)) over load as is_load_changed,
                 sum(known_count) over (partition by path, intake, facts.arrival, facts.contents) = 1 as is_distinct
             from (
                 select
                     path, intake, place, count_if(sign > 0) as present_count, count_if(sign < 0) as known_count,
-                    max_by(facts, sign) as facts
+                    min(batch) as batch, max_by(facts, sign) as facts
                 from ({{ both }})
                 group by path, intake, place
             )
+            window load as (partition by path, intake)
         )
         lateral view explode(array_repeat(0, int(abs(present_count - known_count)))) copies as copy
     {%- endset -%}
@@ -83,17 +86,19 @@
 {%- endmacro %}
 
 {% macro _pairings_of_rows() -%}
-    {#- The surest evidence comes first. A failure takes part only in the first step, so a corrected one is a new row. -#}
-    {#- A generated id is a hash that changes with each edit. -#}
-    {%- set id = "if(facts.id rlike '^[0-9a-f]{32}$', null, facts.id)" -%}
+    {#- The surest evidence comes first. A failure takes part only in the first two steps, so a corrected one is a new row. -#}
     {%- do return([
         {'about': 'Only the decoding of a row has changed.', 'keys': 'facts.text', 'takes': 'facts.text is not null', 'takes_failures': true},
+        {
+            'about': 'A failure has kept its fault.',
+            'keys': 'facts.sequence, facts.key', 'takes': '(is_present or facts.is_failure)', 'takes_failures': true,
+        },
         {'about': 'A row has kept its id.', 'keys': 'facts.id', 'takes': 'facts.id is not null'},
         {'about': 'A row has kept its sequence and its key.', 'keys': 'facts.sequence, facts.key', 'takes': 'facts.key is not null'},
-        {'about': 'A row without a key has other contents.', 'keys': 'facts.sequence, facts.arrival, ' ~ id, 'takes': 'facts.key is null'},
+        {'about': 'A row without a key has other contents.', 'keys': 'facts.sequence, facts.arrival, facts.id', 'takes': 'facts.key is null'},
         {
             'about': 'A row has another sequence. It may also have another key, if no other row has its arrival and its contents.',
-            'keys': 'facts.arrival, facts.contents, if(is_distinct, null, facts.key), ' ~ id, 'takes': 'true',
+            'keys': 'facts.arrival, facts.contents, if(is_distinct, null, facts.key), facts.id', 'takes': 'true',
         },
         {'about': 'All rows of a load have changed, but not their arrivals.', 'keys': 'facts.arrival', 'takes': 'is_load_changed'},
         {

@@ -20,7 +20,7 @@
           found            how many such rows this batch loads
           newest_found_us  their newest arrival
     -#}
-    {%- set records, ledger = readable_relation('stg_resequencer__records'), model_relation('resequencer__ledger') -%}
+    {%- set records, ledger = readable_relation(compared_records()), model_relation('resequencer__ledger') -%}
     {%- set has_finds = batch.is_rebuild and has_recorded_late_rows(ledger) -%}
     {%- set fields = {'looks_back': has_finds, 'has_finds': has_finds, 'lowest': 1, 'highest': 0, 'since': 0, 'found': 0} -%}
 
@@ -37,6 +37,11 @@
         {%- endfor -%}
     {%- endfor -%}
     {%- do return(dict(fields, arrivals_proof=survey.proof)) -%}
+{%- endmacro %}
+
+{% macro compared_records() -%}
+    {#- The view whose rows are like the ledger's, before a ruleset routes them. -#}
+    {%- do return('int_resequencer__forwarded' if forwarding_rules() else 'stg_resequencer__records') -%}
 {%- endmacro %}
 
 {% macro has_recorded_late_rows(ledger) -%}
@@ -64,23 +69,29 @@
 {% macro present_and_known_rows(batch, records) -%}
     {#- The rows of the table and of the ledger in a batch's window, in the form of `both` in comparison.sql. -#}
     {%- set unkeyed = settings().rulesets | selectattr('key_type', 'eq', 'arrival') | map(attribute='name') | list -%}
+    {%- set has_ids = not execute or fields_behind(['message_id'], record_fields()) -%}
+    {%- set faults = ['undecodable', 'no_arrival_time', 'missing_sequence_id', 'missing_key', 'invalid_key'] -%}
     select
-        '' as path, intake, bigint({{ batch.highest }}) as known, sign, place,
+        '' as path, intake, bigint({{ batch.highest }}) as known, sign, place, batch,
         struct(
-            message_id as id, sequence_id as sequence,
+            -- A generated id changes with each edit.
+            if({{ 'message_id = ' ~ generated_message_id('sequence_id, sort_key, body, intake, place') if has_ids else 'true' }},
+                null, message_id) as id,
+            sequence_id as sequence,
             {{ 'if(ruleset in ' ~ sql_texts(unkeyed) ~ ', null, sort_key)' if unkeyed else 'sort_key' }} as key,
             arrived_at as arrival, xxhash64(map_entries(properties), body) as contents, md5(raw_record) as text, is_failure
         ) as facts
     from (
         with in_window as (select * from {{ records }} where {{ _lookback_filter(batch) }})
         select
-            1 as sign, intake, place, ruleset, message_id, {{ by_ruleset('group') }} as sequence_id, {{ by_ruleset('key') }} as sort_key,
-            arrived_at, properties, body, raw_record, false as is_failure
+            1 as sign, intake, place, null as batch, ruleset, message_id,
+            if(undecodable is null and arrived_at is not null, {{ by_ruleset('group') }}, null) as sequence_id,
+            {{ by_ruleset('key') }} as sort_key, arrived_at, properties, body, raw_record, false as is_failure
         from ({{ matched_rows('in_window') }})
         union all
         select
-            -1, intake, place, ruleset, message_id, sequence_id, sort_key,
-            arrived_at, properties, body, raw_record, disposition = 'failure'
+            -1, intake, place, coalesce(ingest, 0), ruleset, message_id, sequence_id, sort_key,
+            arrived_at, properties, body, raw_record, disposition = 'failure' and reason in {{ sql_texts(faults) }}
         from {{ ledger_relation(for_rebuild=true) }}
         where {{ known_rows_filter(batch) }}
     )

@@ -76,7 +76,7 @@
             slice(sort_array(collect_list(intake)), 1, 1001) as intakes
         from {{ arrivals }} as manifest
         inner join {{ table_bounds_relation(bounds) }} using (file_path)
-        left join (select distinct intake, true as has_rows from {{ arrivals }} where kind <> 'file') using (intake)
+        left join (select distinct intake, true as has_rows from {{ arrivals }} where kind in ('record', 'missed')) using (intake)
         where kind = 'file' and place >= coalesce(lowest, place)
         group by file_path
     {%- endset -%}

@@ -159,7 +159,7 @@
     {%- set is_in_bounds = 'rows_.file_path = bounds.file_path and rows_.cursor between coalesce(bounds.lowest, rows_.cursor) and bounds.known' -%}
     {%- set others = fields | reject('in', fields_behind(['message_id', 'sequence_id', 'sequence_number'], fields)) | list -%}
     select
-        file_path as path, cursor as intake, known, sign, xxhash64(raw_record) as place,
+        file_path as path, cursor as intake, known, sign, xxhash64(raw_record) as place, batch,
         struct(
             {%- for name, column in {'id': 'message_id', 'sequence': 'sequence_id', 'key': 'sequence_number', 'arrival': 'arrived_at'}.items() %}
             {{ _text_of_fields(fields_behind([column], fields)) }} as {{ name }},
@@ -169,11 +169,11 @@
     from (
         select *, from_json(raw_record, 'map<string, string>') as texts
         from (
-            select 1 as sign, rows_.file_path, rows_.cursor, bounds.known, {{ as_json('rows_.record') }} as raw_record
+            select 1 as sign, null as batch, rows_.file_path, rows_.cursor, bounds.known, {{ as_json('rows_.record') }} as raw_record
             from {{ _table_rows(landing, bounds) }} as rows_
             inner join {{ table_bounds_relation(bounds) }} as bounds on {{ is_in_bounds }}
             union all
-            select -1, rows_.file_path, rows_.cursor, bounds.known, rows_.raw_record
+            select -1, rows_.intake, rows_.file_path, rows_.cursor, bounds.known, rows_.raw_record
             from {{ arrivals }} as rows_
             inner join {{ table_bounds_relation(bounds) }} as bounds on {{ is_in_bounds }}
             where

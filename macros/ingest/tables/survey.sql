@@ -43,7 +43,7 @@
 {% macro _survey_query(relation, cursor, identity, rows, is_whole, has_only_gained) -%}
     {#- One query gives all figures, so they show the table at one moment. The old rows form the group without a path. -#}
     {%- set name, fields = quoted_name(cursor), table_fields(relation) -%}
-    {%- set fields, reads_old_rows = {name: fields[cursor]}, is_whole and not has_only_gained -%}
+    {%- set fields, reads_old_rows = {name: fields.get(cursor, 'bigint')}, is_whole and not has_only_gained -%}
     {%- set is_new = '(load > ' ~ rows.known ~ ' or load is not null and ' ~ rows.known ~ ' is null)' -%}
     select {{ '(select count(*) from ' ~ relation ~ ')' if has_only_gained else 0 }} as row_count, collect_list(struct(*)) as groups
     from (
@@ -68,9 +68,10 @@
 {%- endmacro %}
 
 {% macro _identity_in_table(fields) -%}
-    {#- SQL for the table's columns that tell the rows of one load apart. A body is left out, because it costs most to read. -#}
+    {#- SQL for the table's columns that tell the rows of one load apart. A body costs most to read, so it counts only if it orders. -#}
     {%- set identity = [] -%}
-    {%- for name in fields_behind(['sequence_id', 'sequence_number', 'message_id', 'arrived_at'], fields) -%}
+    {%- set orders_by = settings().rulesets | map(attribute='group_by') | join ~ settings().rulesets | map(attribute='key') | join -%}
+    {%- for name in fields_behind(canonical_columns() | reject('in', [] if 'body' in orders_by else ['body', 'parts']), fields) -%}
         {%- set has_hash = not modules.re.search('map<|variant', fields[name]) -%}
         {%- do identity.append(quoted_name(name) if has_hash else 'string(' ~ quoted_name(name) ~ ')') -%}
     {%- endfor -%}

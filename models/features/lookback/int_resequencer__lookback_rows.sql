@@ -17,7 +17,7 @@ with routed as (
 overlooked as (
 
     -- The rows that this batch finds. The run's plan has made the same comparison.
-    select * from {{ unread_rows(present_and_known_rows(batch, ref('stg_resequencer__records'))) }}
+    select * from {{ unread_rows(present_and_known_rows(batch, ref(compared_records()))) }}
     where new_count > 0
 
 ),

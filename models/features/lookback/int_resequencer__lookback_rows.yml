@@ -13,11 +13,11 @@ models:
 unit_tests:
   - name: int_resequencer__lookback_rows__looks_again
     model: int_resequencer__lookback_rows
-    config: &only_here {enabled: "{{ project_name == 'resequencer' and var('resequencer__all_features') and var('resequencer__subscriptions') is none }}"}
+    config: &only_here {enabled: "{{ project_name == 'resequencer' and var('resequencer__all_features') and var('resequencer__subscriptions') is none and var('resequencer__forwarding') is none }}"}
     description: >
       Each load shows one rule. A row's id says whether it is new. At 1, one of two equal rows is known. At 2, as many rows are gone
       as are new. At 3, the number of an expired load is used again. The rows at 4 to 8 are edited, each in another way.
-      At 9, one failure is corrected, and another is only decoded in a new way.
+      At 7, a row has come late after the edit. At 9, one failure is corrected, one is only decoded in a new way, and one still fails.
     overrides:
       macros:
         current_batch:
@@ -27,7 +27,7 @@ unit_tests:
           (select 'found' as disposition, 1L as batch_id, 1L as intake, '' as detail where false)
         present_and_known_rows: >
           select
-              '' as path, intake, 20 as known, sign, place,
+              '' as path, intake, 20 as known, sign, place, if(sign < 0, place, null) as batch,
               struct(id, sequence, key, timestamp_seconds(arrival) as arrival, contents, text, text is not null and sign < 0 as is_failure) as facts
           from values
               (1, -1, 1, null, 'a', '1', 1, 0, null), (1, 1, 1, null, 'a', '1', 1, 0, null), (1, 1, 1, null, 'a', '1', 1, 0, null),
@@ -41,9 +41,11 @@ unit_tests:
               (6, -1, 4, null, 'a', '30', 10, 0, null), (6, 1, 5, null, 'a', '10', 10, 0, null),
               (6, -1, 6, null, 'f', null, 11, 0, null), (6, 1, 7, null, 'f', null, 11, 1, null),
               (7, -1, 1, null, 'a', '11', 12, 0, null), (7, 1, 2, null, 'A', '12', 12, 1, null),
+              (7, -1, 3, null, 'A', '20', 20, 0, null), (7, 1, 3, null, 'A', '20', 20, 0, null),
               (8, -1, 1, 'u', 'f', null, 13, 0, null), (8, 1, 2, 'v', 'f', null, 14, 0, null),
               (9, -1, 1, 'y', null, '13', null, 0, 'bad'), (9, 1, 2, 'y', 'a', '13', 15, 0, 'good'),
-              (9, -1, 3, 'z', null, '14', null, 0, 'same'), (9, 1, 4, 'z', 'a', '14', 15, 0, 'same')
+              (9, -1, 3, 'z', null, '14', null, 0, 'same'), (9, 1, 4, 'z', 'a', '14', 15, 0, 'same'),
+              (9, -1, 5, null, 'a', null, 16, 0, 'old'), (9, 1, 6, null, 'a', null, 17, 0, 'new')
               as rows_ (intake, sign, place, id, sequence, key, arrival, contents, text)
     given:
       - &batch
@@ -63,7 +65,7 @@ unit_tests:
           from values
               ('known', 1, 1), ('new', 1, 1), ('known', 2, 1), ('new', 2, 3), ('new', 3, 2), ('same_id', 4, 2), ('same_key', 5, 2), ('known', 6, 1),
               ('other_sequence', 6, 3), ('other_key', 6, 5), ('other_contents', 6, 7), ('same_arrival', 7, 2), ('stamped_again', 8, 2),
-              ('new', 9, 2), ('other_decoding', 9, 4), ('beyond', 21, 1)
+              ('new', 9, 2), ('other_decoding', 9, 4), ('same_fault', 9, 6), ('beyond', 21, 1)
               as routed (id, intake, place)
     expect:
       format: csv
@@ -84,6 +86,7 @@ unit_tests:
         8,2,
         9,2,7
         9,4,
+        9,6,
         21,1,
 
   - name: int_resequencer__lookback_rows__rebuild
@@ -101,7 +104,7 @@ unit_tests:
           (select 'found' as disposition, 5L as batch_id, 18L as intake, md5('twice') as detail)
         present_and_known_rows: >
           select
-              '' as path, intake, 20 as known, sign, place,
+              '' as path, intake, 20 as known, sign, place, if(sign < 0, place, null) as batch,
               struct(string(place) as id, 's' as sequence, '1' as key, now() as arrival, 0 as contents, '' as text, false as is_failure) as facts
           from values (18, -1, 4), (18, -1, 4), (18, 1, 4), (18, 1, 4), (11, -1, 1), (11, 1, 1), (11, 1, 2) as rows_ (intake, sign, place)
     given:

@@ -72,9 +72,9 @@
     coalesce(if({{ load }} > {{ cursor }}, -1, floor(1000 * ln(1 + (double({{ cursor }}) - {{ load }})))), -2)
 {%- endmacro %}
 
-{% macro is_open_range(sign, load=none) -%}
-    {#- Whether the input has other rows in a range than the stored ones. `sign` is 1 or -1. Rows have a `checksum`, or only a `load`. -#}
-    max({{ sign }}) > 0 and (sum({{ sign }}) <> 0 or sum({{ sign }} * {{ 'bigint(hash(' ~ load ~ '))' if load else 'checksum' }}) <> 0)
+{% macro is_open_range(sign) -%}
+    {#- Whether the input has other rows in a range than the stored ones. `sign` is 1 or -1. Rows have a `checksum`. -#}
+    max({{ sign }}) > 0 and (sum({{ sign }}) <> 0 or sum({{ sign }} * checksum) <> 0)
 {%- endmacro %}
 
 {% macro conditions_of_ranges(ranges, loaded_at, type) -%}
