@@ -34,7 +34,7 @@ def read(content, format, options=None, **fields):
         ("csv", HEADER + "1,a\n2,x,y\n3,b\n", "2,x,y", ["line 3", "3 cells", "2 columns"]),
         ("csv", "message_id,body,,\n1,a,,\n2,x, y,\n3,b,,\n", "2,x, y,", ["line 3", "2 columns"]),
         ("csv", HEADER + f"1,a\n2,{'x' * 400_000}\n3,b\n", "2," + "x" * 998, ["line 3", "max_record_size"]),
-        ("csv", HEADER + '1,a\n2,"' + 'a ""long"" text\n' * 20_000 + '"\n3,b\n', None, ["line 3", "max_record_size"]),
+        ("csv", HEADER + '1,a\n2,"' + 'a ""long"", text\n' * 20_000 + '"\n3,b\n', None, ["line 3", "max_record_size"]),
     ],
     ids=lambda value: str(value)[:30],
 )  # fmt: skip
@@ -46,7 +46,7 @@ def test_a_bad_record_between_good_ones(format, content, bad, words):
 
 
 def test_a_stray_quote_takes_no_row_of_a_large_file():
-    failure, *others = read(HEADER + '1,"a\n' + "2,b\n" * 2000, "csv", max_record_size=1000)
+    failure, *others = read(HEADER + '1,"a\n' + "2,b\n\n" * 2000, "csv", max_record_size=1000)
     assert "does not end within 1,000 characters" in failure.fault
     assert [fields["body"] for fields in fields_of(others)] == ["b"] * 2000
 

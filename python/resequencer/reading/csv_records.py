@@ -35,7 +35,7 @@ def csv_records(
     least, most = layout.widths(settings)
     rows = chain(
         (row._replace(fault=_ABOVE_HEADER) for row in layout.records_above),
-        _in_first_order(rows_of(lines, dialect, settings.max_record_size, least), layout),
+        _in_first_order(rows_of(lines, dialect, settings.max_record_size), layout),
     )
 
     for line, text, cells, fault, is_open in rows:

@@ -1,12 +1,17 @@
 """Splits CSV into rows of cells, with Python's `csv` module. A bad row does not swallow the next ones."""
 
 import csv
+import marshal
 import re
 from collections import deque
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import chain
+from tempfile import TemporaryFile
 from typing import NamedTuple
+from weakref import finalize
 
 from resequencer.reading.limits import MAX_FIELDS, TOO_WIDE
 from resequencer.reading.lines import Line
@@ -74,8 +79,8 @@ class Row(NamedTuple):
     is_open: bool
 
 
-def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int, width: int = 1) -> Iterator[Row]:
-    """Yield the rows. A row that is longer than the limit has no cells. A full row has `width` cells."""
+def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int) -> Iterator[Row]:
+    """Yield the rows. A row that is longer than the limit has no cells."""
     csv.field_size_limit(2**31 - 1)
     feed = _Feed(lines, dialect, limit)
     reader = csv.reader(
@@ -102,11 +107,9 @@ def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int, width: int = 1)
         try:
             cells = next(reader)
         except csv.Error as error:
-            if feed.is_in_oversized_cell(str(error), width):
-                yield feed.oversized_row()
-            else:
-                may_be_in_cell = bool(dialect.quote)
-                yield feed.faulty_row(str(error))
+            oversized = feed.oversized_row(str(error))
+            may_be_in_cell = bool(dialect.quote) and not oversized
+            yield oversized or feed.faulty_row(str(error))
             continue
         if len(feed.taken) > 1:
             text, end = feed.text(), feed.taken[-1][2]
@@ -118,6 +121,23 @@ def rows_of(lines: Iterator[Line], dialect: Dialect, limit: int, width: int = 1)
         if feed.hides_breaks:
             cells = [cell.translate(_SHOW_BREAKS) for cell in cells]
         yield Row(number, text, cells, None, not end)
+
+
+class _Spool:
+    """Lines that may be needed again. They can exceed the memory, so they wait in a temporary file."""
+
+    def __init__(self) -> None:
+        self._file = TemporaryFile()  # noqa: SIM115
+        finalize(self, self._file.close)
+
+    def append(self, line: Line) -> None:
+        marshal.dump(line, self._file)
+
+    def __iter__(self) -> Iterator[Line]:
+        self._file.seek(0)
+        with suppress(EOFError):
+            while True:
+                yield marshal.load(self._file)
 
 
 class _Feed:
@@ -172,18 +192,22 @@ class _Feed:
     def text(self) -> str:
         return "".join(text + end for _, text, end in self.taken[:-1]) + self.taken[-1][1]
 
-    def is_in_oversized_cell(self, error: str, width: int) -> bool:
-        """Whether a quoted cell has reached the limit. After a stray quote, most lines are full rows."""
-        rows = sum(text.count(self._dialect.separator) >= width - 1 for _, text, _ in self.taken[1:])
-        return error == _UNCLOSED and self._size > self._limit and 2 * rows < len(self.taken) - 1
-
-    def oversized_row(self) -> Row:
-        """Skip to the line that closes the row's last quoted cell."""
-        dialect, is_open = self._dialect, True
-        while is_open and (line := self._next_line()):
+    def oversized_row(self, error: str) -> Row | None:
+        """Skip a quoted cell beyond the limit if the next lone quote ends it. Else its quote is stray."""
+        if error != _UNCLOSED or self._size <= self._limit or self.taken[0][0] < self._single_before:
+            return None
+        dialect, skipped, last = self._dialect, _Spool(), self.taken[-1]
+        while line := self._next_line():
+            skipped.append(last := line)
             text = line[1] if dialect.escape == dialect.quote else dialect.in_rfc_4180(line[1], True)
-            is_open = text.count(dialect.quote) % 2 == 0
-        return Row(self.taken[0][0], self.text(), [], self._too_long(), is_open or not (line and line[2]))
+            _, quote, after = text.replace(2 * dialect.quote, "").partition(dialect.quote)
+            if quote and (not after or after.startswith(dialect.separator)):
+                return Row(self.taken[0][0], self.text(), [], self._too_long(), not line[2])
+            if quote:
+                break
+        self._lines, self._single_before = chain(skipped, list(self._again), self._lines), last[0]
+        self._again.clear()
+        return None
 
     def _too_long(self) -> str:
         return f"a quoted cell does not end within {self._limit:,} characters (max_record_size)"
