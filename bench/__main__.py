@@ -35,7 +35,7 @@ MILLION = 1_000_000
 ROWS = [
     "peers", *final_verdicts.ROWS, *final_shapes.ROWS, *long_history.ROWS, *running_state.ROWS, "sort-key", "trade-off", "compare", "macro-growth", "macro-process", "state-relation", "state-loads", "state", "state-keys", "debezium", "first-build", "first-run",
     *releases.ROWS, "stream", "patches", "rewriting", "stock", "grow-single", *growth.ROWS,
-    "history", "history-acknowledged", "history-routed", "history-delta", "history-files", "hl7", "soak",
+    "history", "history-table", "history-acknowledged", "history-routed", "history-delta", "history-files", "hl7", "soak",
 ]  # fmt: skip
 GROUPS = {
     "final": final_verdicts.QUICK_ROWS,
@@ -114,6 +114,7 @@ def _measure(
         "stock": lambda: adapters.against_bundled(lake.home, count, rounds),
         "grow-single": lambda: [growth.one_sequence(lake, large_count, rounds)],
         "history": lambda: [history.after_history(lake, large_count, rounds)],
+        "history-table": lambda: [history.after_history(lake, arrivals or 10 * MILLION, rounds, times=10)],
         "history-acknowledged": lambda: [history.after_history(lake, large_count, rounds, acknowledged=True)],
         "history-routed": lambda: [history.after_routed(lake, count, rounds)],
         "history-delta": lambda: [history.after_many_commits(lake, rounds)],

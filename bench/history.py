@@ -19,17 +19,20 @@ NEW_MESSAGES = 10_000
 DAY_SECONDS = 86_400
 
 
-def after_history(lake: Lake, count: int, rounds: int, *, acknowledged: bool = False) -> Measure:
+def after_history(
+    lake: Lake, count: int, rounds: int, *, acknowledged: bool = False, times: int | None = None
+) -> Measure:
     """history: new arrivals after a long history, and after a short one. Equally many sequences are open.
 
     With `acknowledged`, the last message of each sequence waits for an outcome. Each run reads the outcomes
-    of 10,000 sequences, and the next message of each.
+    of 10,000 sequences, and the next message of each. With `times`, the long history is so many times as long.
     """
     sequences = min(SEQUENCES, count // 100)
+    short_length = count // sequences // times if times else 1
     lake.spark.sql("create database if not exists source")
     numbers = {}
     settings: dict[str, dict[str, Any]] = {}
-    for size, length in (("long", count // sequences), ("short", 1)):
+    for size, length in (("long", count // sequences), ("short", short_length)):
         lake.drop(f"after_{size}")
         lake.spark.sql(f"drop table if exists source.{size}")
         generate(lake.spark, f"source.{size}", sequences, length)
@@ -55,9 +58,9 @@ def after_history(lake: Lake, count: int, rounds: int, *, acknowledged: bool = F
         return run
 
     return Measure(
-        "history-acknowledged" if acknowledged else "history",
+        "history-acknowledged" if acknowledged else "history-table" if times else "history",
         f"{NEW_MESSAGES:,} new arrivals{' and acknowledgements' if acknowledged else ''} after {count:,}",
-        f"the same after {sequences:,}",
+        f"the same after {sequences * short_length:,}",
         in_pairs(more("long"), more("short"), rounds, warm_up=2),
     )
 
