@@ -13,6 +13,7 @@ from tests.support.final_runs import (
     VERDICTS,
     assert_equal,
     effective_arrivals,
+    may_be_corrected,
     tables_after_runs,
     trade_off_of,
 )
@@ -47,10 +48,10 @@ def draw_runs(seed):
     return runs
 
 
-def kept_rows(runs, run):
+def kept_rows(runs, run, verdicts):
     """The input of a run. A load with an even number expires once it has been read whole."""
-    unfinished = {row[-1] for rows in runs[run:] for row in rows}
-    return [row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row[-1] in unfinished]
+    loads = {row[-1] for rows in (*runs[run:], may_be_corrected(runs, run, verdicts)) for row in rows}
+    return [row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row[-1] in loads]
 
 
 @pytest.mark.parametrize(
@@ -75,7 +76,8 @@ def test_incremental_loads_in_any_order_agree_with_the_oracle(user, models):
     for run in range(RUNS):
         for name, kind in models.items():
             type_, load_of = FORMS[name]
-            rows = [(*row[:-1], load_of(row[-1], row[0])) for row in kept_rows(runs[name], run)]
+            kept = kept_rows(runs[name], run, wanted[name][run - 1]["resequence"])
+            rows = [(*row[:-1], load_of(row[-1], row[0])) for row in kept]
             table = user.replace(f"{name}_input", f"{COLUMNS}, load {type_}", rows)
             before = {
                 "cte": f"with events as (select * from {user.schema}.{name}_input) ",

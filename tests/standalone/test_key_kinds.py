@@ -13,6 +13,7 @@ from tests.support.final_runs import (
     VERDICTS,
     assert_equal,
     effective_arrivals,
+    may_be_corrected,
     tables_after_runs,
     trade_off_of,
 )
@@ -79,7 +80,10 @@ def test_incremental_keys_agree_with_the_oracle(user, kind, unique_ids, has_over
     arguments = ARGUMENTS | {"sort_key": KINDS[kind], "message_id": "message", "planned_times": True}
     arguments |= {"unique_ids": unique_ids, "loaded_at": "load_id", "store": FILE_FORMAT}
     for run, bake_seconds in enumerate(BAKE_SECONDS):
-        kept = [row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in runs[run] or row[-1] > 11]  # fmt: skip
+        needed = runs[run] + may_be_corrected(runs, run, wanted.get(run - 1, []))
+        kept = [
+            row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in needed or row[-1] > 11
+        ]
         table = user.replace("readings", COLUMNS, kept)
         if has_overrides:
             arguments["bake_time_overrides"] = overrides_of(user, run, chain(*runs))

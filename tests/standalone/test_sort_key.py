@@ -6,7 +6,14 @@ from operator import itemgetter
 
 import pytest
 from tests.oracle.simulator import newest_clocks
-from tests.support.final_runs import SECOND, VERDICTS, assert_equal, effective_arrivals, trade_off_of
+from tests.support.final_runs import (
+    SECOND,
+    VERDICTS,
+    assert_equal,
+    effective_arrivals,
+    may_be_corrected,
+    trade_off_of,
+)
 from tests.support.manual import blocks, first_table, read
 from tests.support.sorted_runs import ARGUMENTS, BAKE_SECONDS, COLUMNS, by_the_oracle, draw_runs
 from tests.support.user_project import FILE_FORMAT, call, merged_by
@@ -49,7 +56,10 @@ def test_incremental_sorted_keys_agree_with_the_oracle_and_stay(user, is_strict)
     runs, settled = draw_runs("final"), set()
     wanted = by_the_oracle(runs, BAKE_SECONDS, is_strict=is_strict, has_time_keys=True)
     for run, bake_seconds in enumerate(BAKE_SECONDS):
-        kept = [row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in runs[run] or row[-1] > 11]  # fmt: skip
+        needed = runs[run] + may_be_corrected(runs, run, wanted.get(run - 1, []))
+        kept = [
+            row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in needed or row[-1] > 11
+        ]
         table = user.replace("readings", COLUMNS, kept)
         arguments = ARGUMENTS | {
             "sort_key": "timestamp_seconds(key)",

@@ -64,6 +64,13 @@ def effective_arrivals(runs, clocks_us):
     return arrivals
 
 
+def may_be_corrected(runs, run, verdicts):
+    """The rows whose expiry would look like a correction: they are pending or failed in `verdicts`, and their place comes again."""
+    is_open = {verdict[0] for verdict in verdicts if verdict[1] in ("pending", "failure")}
+    again = {row[1:3] for rows in runs[run:] for row in rows}
+    return [row for rows in runs[:run] for row in rows if row[0] in is_open and row[1:3] in again]
+
+
 def assert_equal(found, wanted, what):
     found, wanted = Counter(map(tuple, found)), Counter(wanted)
     assert found == wanted, (what, sorted(found - wanted, key=str)[:4], sorted(wanted - found, key=str)[:4])
