@@ -32,16 +32,17 @@
             max(if(new_count > 0, intake, null)) as highest,
             sum(new_count) as count,
             sum(edited_count) as edited_count,
+            {{ cursor_text('min(if(edited_count > 0, intake, null))') }} as first,
+            {{ cursor_text('max(if(edited_count > 0, intake, null))') }} as last,
             {{ passed_arrival('if(new_count > 0, ' ~ newest_arrival ~ ', timestamp(null))') }} as newest_us
         from {{ unread_rows('select * from (' ~ both ~ ') where ' ~ is_open) }}
         group by path
     {%- endset -%}
     {%- set found = all_rows(query) -%}
-    {%- for count in [found | sum('edited_count')] if count -%}
-        {%- set text = counted(
-            count, 'row of the table was edited, and keeps its verdict', 'rows of the table were edited, and keep their verdicts'
-        ) -%}
-        {%- do log('resequencer: ' ~ text, info=flags.WHICH in ['run', 'build']) -%}
+    {%- for edited in found if edited.edited_count -%}
+        {%- set text = counted(edited.edited_count, 'row of the table differs', 'rows of the table differ') ~ ' from the version that was read'
+            ~ ', with cursors from ' ~ edited.first ~ ' to ' ~ edited.last ~ (' in ' ~ edited.path if edited.path) -%}
+        {%- do log('resequencer: ' ~ text ~ '. Such an edit gets no second verdict.', info=flags.WHICH in ['run', 'build']) -%}
     {%- endfor -%}
     {%- do return(found | selectattr('count') | list) -%}
 {%- endmacro %}
@@ -100,7 +101,10 @@
             'about': 'A row has another sequence. It may also have another key, if no other row has its arrival and its contents.',
             'keys': 'facts.arrival, facts.contents, if(is_distinct, null, facts.key), facts.id', 'takes': 'true',
         },
-        {'about': 'All rows of a load have changed, but not their arrivals.', 'keys': 'facts.arrival', 'takes': 'is_load_changed'},
+        {
+            'about': 'All rows of a load have other sequences and contents, as when the body is the whole row.',
+            'keys': 'facts.arrival, facts.key, facts.id', 'takes': 'is_load_changed',
+        },
         {
             'about': 'All rows of a load have other ids and arrivals, as from uuid() and now().',
             'keys': 'facts.sequence, facts.contents', 'takes': 'is_load_changed and facts.key is null',

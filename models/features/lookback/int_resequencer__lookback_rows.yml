@@ -34,13 +34,14 @@ unit_tests:
               (2, -1, 1, null, 'a', '2', 2, 0, null), (2, 1, 1, null, 'a', '2', 2, 0, null),
               (2, -1, 2, null, 'gone', '1', 2, 0, null), (2, 1, 3, null, 'a', '3', 2, 0, null),
               (3, -1, 1, null, 'a', '4', 3, 0, null), (3, 1, 2, null, 'b', '4', 4, 0, null),
+              (3, -1, 3, null, 'a', '40', 3, 0, null), (3, 1, 4, null, 'a', '41', 3, 0, null),
               (4, -1, 1, 'x', 'a', '5', 5, 0, null), (4, 1, 2, 'x', 'b', '6', 6, 1, null),
               (5, -1, 1, null, 'a', '7', 7, 0, null), (5, 1, 2, null, 'a', '7', 8, 1, null),
               (6, -1, 1, null, 'a', '8', 9, 0, null), (6, 1, 1, null, 'a', '8', 9, 0, null),
               (6, -1, 2, null, 'a', '9', 9, 0, null), (6, 1, 3, null, 'A', '9', 9, 0, null),
               (6, -1, 4, null, 'a', '30', 10, 0, null), (6, 1, 5, null, 'a', '10', 10, 0, null),
               (6, -1, 6, null, 'f', null, 11, 0, null), (6, 1, 7, null, 'f', null, 11, 1, null),
-              (7, -1, 1, null, 'a', '11', 12, 0, null), (7, 1, 2, null, 'A', '12', 12, 1, null),
+              (7, -1, 1, null, 'a', '11', 12, 0, null), (7, 1, 2, null, 'A', '11', 12, 1, null),
               (7, -1, 3, null, 'A', '20', 20, 0, null), (7, 1, 3, null, 'A', '20', 20, 0, null),
               (8, -1, 1, 'u', 'f', null, 13, 0, null), (8, 1, 2, 'v', 'f', null, 14, 0, null),
               (9, -1, 1, 'y', null, '13', null, 0, 'bad'), (9, 1, 2, 'y', 'a', '13', 15, 0, 'good'),
@@ -63,7 +64,7 @@ unit_tests:
         rows: |
           select id, cast(intake as bigint) as intake, cast(intake as bigint) as intake_cursor, cast(place as bigint) as place, id as raw_record
           from values
-              ('known', 1, 1), ('new', 1, 1), ('known', 2, 1), ('new', 2, 3), ('new', 3, 2), ('same_id', 4, 2), ('same_key', 5, 2), ('known', 6, 1),
+              ('known', 1, 1), ('new', 1, 1), ('known', 2, 1), ('new', 2, 3), ('new', 3, 2), ('new', 3, 4), ('same_id', 4, 2), ('same_key', 5, 2), ('known', 6, 1),
               ('other_sequence', 6, 3), ('other_key', 6, 5), ('other_contents', 6, 7), ('same_arrival', 7, 2), ('stamped_again', 8, 2),
               ('new', 9, 2), ('other_decoding', 9, 4), ('same_fault', 9, 6), ('beyond', 21, 1)
               as routed (id, intake, place)
@@ -76,6 +77,7 @@ unit_tests:
         2,1,
         2,3,7
         3,2,7
+        3,4,7
         4,2,
         5,2,
         6,1,

@@ -250,7 +250,7 @@ def test_a_load_that_loses_and_gains_rows_loses_no_message(project: Project, for
             " where disposition in ('released', 'bypass', 'failure', 'pending')"
         )
         assert {row[1] for row in rows} == {"released"}
-        return sorted(row[0] for row in rows), any("1 row of the table was edited" in line for line in told)
+        return sorted(row[0] for row in rows), any("1 row of the table differs" in line for line in told)
 
     kept = [(2, "K", 1, 2), (3, "R", 1, 3)]
     write("into", (1, "A", 1, 0), (1, "A", 2, 1), (2, "gone", 1, 2), (3, "e", 1, 4), *kept)
