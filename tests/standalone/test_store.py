@@ -2,6 +2,7 @@
 
 import gzip
 import json
+import re
 import shutil
 import time
 from fractions import Fraction
@@ -95,7 +96,7 @@ def test_an_incremental_model_stores_a_new_column_or_stops(user):
     errors = user.errors("run", "--exclude", "own_statistics")
     assert sorted(errors) == ["written", "written_cte", "written_state"]
     assert all(
-        "The input has the new column weight. Fix: give the macro the argument store" in one
+        re.search("The input has the new column weight.*Fix: give the macro the argument store", one)
         for one in errors.values()
     )
     assert user.rows("select weight, hour(local) from {s}.ordered order by n") == [(None, None), (70, 12)]

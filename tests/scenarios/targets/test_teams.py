@@ -151,15 +151,16 @@ def test_three_commands_compare_a_setting_a_macro_and_a_model(team, tmp_path):
 
 
 @LONG
-def test_an_edit_may_filter_old_rows_but_not_add_them(team):
+def test_an_edit_may_filter_and_add_old_rows_but_not_move_them(team):
     team.land([*ONE_LATE, (1, "b", 1, NOON, "test"), (1, "c", 1, NOON, "hidden"), (2, "a", 4, NOON, "new")])
     team.edit("models/stg_events.sql", ".events", ".events where status <> 'hidden'")
     team.build_production()
     team.edit("models/stg_events.sql", "status <> 'hidden'", "status = 'new'")
     team.build_production()
     team.edit("models/stg_events.sql", "status = 'new'", "true")
-    assert "one_verdict_per_arrival" in team.refusal("build")
     assert "Only the new ledger has 1 rows with old cursor values" in team.compare()
+    team.dbt("build")
+    assert team.rows("select body from {s}.resequencer__released where sequence_id = 'c'") == [("hidden",)]
     team.edit("models/stg_events.sql", "select load_id,", "select load_id + 1000 as load_id,")
     assert "one_verdict_per_arrival" in team.refusal("build")
 
