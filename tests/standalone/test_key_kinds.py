@@ -80,7 +80,9 @@ def test_incremental_keys_agree_with_the_oracle(user, kind, unique_ids, has_over
     arguments = ARGUMENTS | {"sort_key": KINDS[kind], "message_id": "message", "planned_times": True}
     arguments |= {"unique_ids": unique_ids, "loaded_at": "load_id", "store": FILE_FORMAT}
     for run, bake_seconds in enumerate(BAKE_SECONDS):
-        needed = runs[run] + may_be_corrected(runs, run, wanted.get(run - 1, []))
+        needed = runs[run] + may_be_corrected(
+            runs, run, wanted.get(run - 1, []), lambda row: (row[1], row[4] or row[2])
+        )
         kept = [
             row for rows in runs[: run + 1] for row in rows if row[-1] % 2 or row in needed or row[-1] > 11
         ]

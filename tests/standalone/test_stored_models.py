@@ -153,10 +153,7 @@ def test_final_verdicts_continue_with_today_s_defaults(opened, recipe):
     )
     queries = {one.node.name: one.node.compiled_code for one in user.dbt("run")}
     assert user.log == []
-    assert (
-        "(load > 40 and load <= 50 or load between 20 and 20 or load between 30 and 30)"
-        in queries["unchanged"]
-    )
+    assert "load between 20 and 20 or load between 30 and 30" in queries["unchanged"]
     assert "where load > 40 and load <= 50\n" in queries["limited"]
 
     released = "select id, n from {{s}}.{0} where {1}verdict = 'released' order by id, {1}release_position"

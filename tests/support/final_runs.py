@@ -1,6 +1,7 @@
 """The oracle's tables for a model of final verdicts, run after run."""
 
 from collections import Counter, defaultdict
+from operator import itemgetter
 
 import pytest
 from tests.oracle.contract import Ruleset, Run
@@ -64,11 +65,11 @@ def effective_arrivals(runs, clocks_us):
     return arrivals
 
 
-def may_be_corrected(runs, run, verdicts):
+def may_be_corrected(runs, run, verdicts, place=itemgetter(1, 2)):
     """The rows whose expiry would look like a correction: they are pending or failed in `verdicts`, and their place comes again."""
     is_open = {verdict[0] for verdict in verdicts if verdict[1] in ("pending", "failure")}
-    again = {row[1:3] for rows in runs[run:] for row in rows}
-    return [row for rows in runs[:run] for row in rows if row[0] in is_open and row[1:3] in again]
+    again = {place(row) for rows in runs[run:] for row in rows}
+    return [row for rows in runs[:run] for row in rows if row[0] in is_open and place(row) in again]
 
 
 def assert_equal(found, wanted, what):
