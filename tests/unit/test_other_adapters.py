@@ -2,6 +2,7 @@
 
 import re
 import shutil
+from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -57,3 +58,48 @@ def test_the_commands_ask_dbt_for_names_only_if_the_project_renames(tmp_path, mo
         }
         (tmp_path / "dbt_project.yml").write_text(yaml.safe_dump(project))
         assert named_by_dbt(tmp_path, [f"--profiles-dir={tmp_path}"]) == named
+
+
+VECTORS = "delta.enableDeletionVectors"
+
+
+def on_databricks(sent=None, properties=(), partitions="[]", **config):
+    def run_query(sql):
+        sent.append(sql)
+        rows = list(properties) if sql.startswith("show") else [{"partitionColumns": partitions}]
+        return SimpleNamespace(rows=rows)
+
+    return {
+        "target": {"type": "databricks"},
+        "config": {"materialized": "incremental"} | config,
+        "model": {"name": "ordered", "resource_type": "model"},
+        "flags": {"WHICH": "run"},
+        "this": "ordered",
+        "execute": True,
+        "run_query": run_query,
+    }
+
+
+def test_a_table_on_databricks_lets_no_two_merges_commit_and_keeps_statistics(call_macro):
+    def changes(columns, **table):
+        types, sent = {f"c{number}": "int" for number in range(columns)}, []
+        call_macro("prepare_databricks_table", context=on_databricks(sent, **table), types=types)
+        return [sql.partition("ordered ")[2] for sql in sent if sql.startswith(("alter", "analyze"))]
+
+    assert changes(32) == []
+    assert changes(32, properties=[(VECTORS, "true")]) == [f"set tblproperties ('{VECTORS}' = 'false')"]
+    assert changes(32, properties=[(VECTORS, "true")], partitions='["verdict"]') == []
+    assert changes(33) == [
+        "set tblproperties ('delta.dataSkippingNumIndexedCols' = '-1')",
+        "compute delta statistics",
+    ]
+    assert changes(33, tblproperties={"delta.dataSkippingStatsColumns": "c1"}) == []
+    with pytest.raises(Exception, match="two concurrent runs could both commit"):
+        changes(0, tblproperties={VECTORS: True})
+
+
+def test_store_sets_no_layout_and_refuses_iceberg_on_databricks(call_macro):
+    parsing = on_databricks() | {"execute": False}
+    assert call_macro("statistics_config", context=parsing, store="delta", columns=["_run"]) == {}
+    with pytest.raises(Exception, match="merges only into Delta tables"):
+        call_macro("configure_store", context=on_databricks(), store="iceberg", key="_row_key")

@@ -154,7 +154,8 @@ def test_a_copied_folder_is_not_read_again_and_no_file_vanishes(project, tmp_pat
     assert taken_in(project) == Counter(
         ["a ä.json", "day=1/[b].json", "other.json", "another file of that name"]
     )
-    assert taken_in(project, "unreadable") == Counter(["bad.json.gz"])
+    # The Snappy file has waited for Python, which finds its wrong checksum.
+    assert taken_in(project, "unreadable") == Counter(["bad.json.gz", "framed.snappy"])
     assert named(warnings, "gave no record", new) == {"none.json"}
     assert named(warnings, "not UTF-8", new) == {"M\ufffdrz.json"}
 
