@@ -191,4 +191,4 @@ unit_tests:
     expect:
       format: dict
       rows:
-        - {disposition: current, batch_id: 0, batch: 'struct(1, timestamp_seconds(40), timestamp_seconds(100), timestamp_seconds(30), 3, 4, null, null, false, "{}", "x", null)'}
+        - {disposition: current, batch_id: 0, batch: 'struct(1, timestamp_seconds(40), timestamp_seconds(100), timestamp_seconds(30), 3, 4, null, null, false, "{}", "x", null, null)'}

@@ -29,7 +29,7 @@ def test_plain_ordering_has_fifteen_objects_and_six_tests(project):
 
 
 def test_a_project_without_the_setting_keeps_its_views_and_tests(project):
-    assert len(enabled(project, "model")) == 34
+    assert len(enabled(project, "model")) == 33
     tests = enabled(project, "test")
     assert len(tests) > 90
     assert not [one.name for one in tests if "resequencer_alert" in one.tags]
