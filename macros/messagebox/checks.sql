@@ -133,10 +133,11 @@
     {%- endset -%}
     {#- Equal rows have one place, so a surplus alone proves nothing. -#}
     {%- set records = readable_relation('stg_resequencer__records') -%}
+    {%- set judged_to = (previous_batch(model_relation('resequencer__ledger')) or {}).get('arrivals_to') -%}
     {%- set unrouted -%}
         select count(*) from {{ records }}
         left anti join ({{ routed_positions() }}) using (intake, place)
-        where intake in ({{ with_surplus }})
+        where intake in ({{ with_surplus }}) and (undecodable is null and arrived_at is not null or intake <= {{ judged_to | tojson }})
     {%- endset -%}
     {%- set count = [
         run_query(unrouted).rows[0][0] | int if records and run_query(with_surplus ~ ' limit 1').rows else 0,
@@ -154,6 +155,8 @@
 {%- endmacro %}
 
 {% macro routed_positions() -%}
-    {#- A query with the position of each input row that the MessageBox has read. -#}
-    select distinct intake, place from {{ messagebox_relation() }} where disposition in ('reference', 'unroutable', 'after_clock')
+    {#- A query with the position of each input row that the MessageBox has read. Only the ledger has the unreadable ones. -#}
+    select intake, place from {{ messagebox_relation() }} where disposition in ('reference', 'unroutable', 'after_clock')
+    union
+    select intake, place from {{ ledger_relation(for_rebuild=true) }} where disposition = 'failure'
 {%- endmacro %}

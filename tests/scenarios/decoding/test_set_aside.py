@@ -173,6 +173,7 @@ def test_bad_rows_of_a_table_with_subscriptions(project):
     assert len(project.query("select distinct message_id from {s}.resequencer__failure")) == 2
     routed = "select distinct place from {s}.resequencer__messagebox where disposition = 'reference'"
     assert len(project.query(routed)) == 2
+    assert run(project, "--select", "+resequencer__failure") == 0
 
 
 @pytest.mark.long(part="inputs")

@@ -349,6 +349,8 @@ def test_a_table_that_is_there(box: Project) -> None:
     )
     # The same row twice is two messages (worked example 23).
     box.query(f"insert into {{s}}.events select 4L, 'z', 'z', '1', '{AT}', 'z', null from range(2)")
+    # An unreadable row is not routed, and is no late row in a later run.
+    box.query("insert into {s}.events select 5L, 'bad', 'bad', '1', 'no time', 'b', null")
     del box.variables["subscriptions"]
     box.variables |= {
         "subscriptions": SUBSCRIPTIONS, "landing": None, "arrivals_relation": f"{box.schema}.events",
