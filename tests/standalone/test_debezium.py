@@ -196,7 +196,8 @@ def test_replays_and_snapshots_give_the_same_row_in_every_order_of_loads(user):
     orders = [order for one in histories for order in permutations(one)]
     for load in range(3):
         rows = [
-            (event(*order[load][:3], id=id_, value=order[load][3]), load) for id_, order in enumerate(orders)
+            (event(*order[load][:3], id=id_, value=order[load][3], payload=None), load)
+            for id_, order in enumerate(orders)
         ]
         events = debezium(user.replace("events", "value string, load int", rows), "notes", "id", NOTES)
         user.models(notes=merged_by("id") + call("latest_state", events, loaded_at="load"))

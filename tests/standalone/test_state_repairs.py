@@ -139,8 +139,8 @@ def test_an_incremental_model_of_many_partitions_in_a_shared_log_stays_small(use
         (200, 1, "ab")
     ]
 
-    land(13, of_partition("c", 4, 99, id=1000))
-    land(3, of_partition("u", 30, 5, id=5))
+    land(13, of_partition("c", 4, 99, id=1000, _log="a", _op="b"))
+    land(3, of_partition("u", 30, 5, id=5, _log="a", _op="b"))
     assert [message[:12] for message in user.errors("build").values()] == ["Got 1 result"]
     assert user.rows("select is_deleted from {s}.orders where id = 1000") == [(True,)], (
         "an old truncate covers it"

@@ -217,6 +217,7 @@ def test_rows_that_have_changed_are_not_read_twice(
 
     # Another decoder changes every row. A late row makes the run compare them.
     decoder = {"message_id": "upper(message_id)"}
+    project.query("update {s}.events set sequence_number = 2 where message_id = 'm-2'")
     insert(project, ("1", "LATE", 6, DAY_ONE))
     project.run_again(as_of=said(DAY_ONE + 3 * HOUR), columns=decoder)
     expected["LATE"] = [DAY_ONE + 2 * HOUR]
